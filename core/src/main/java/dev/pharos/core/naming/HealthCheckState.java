@@ -25,7 +25,9 @@ public record HealthCheckState(double intervalMillis, boolean alive, int repeats
         /** No response in time, or a response that proves nothing. */
         NO_RESPONSE,
         /** The instance certainly does not serve. */
-        REFUSED
+        REFUSED,
+        /** The address is outside the allowed networks, so nothing was sent. */
+        NOT_ALLOWED
     }
 
     /**
@@ -85,6 +87,9 @@ public record HealthCheckState(double intervalMillis, boolean alive, int repeats
 
     /** Returns the state after one more result. */
     public HealthCheckState next(Result result, long tookMillis, IntervalBounds bounds) {
+        if (result == Result.NOT_ALLOWED) {
+            return initial(bounds.maxMillis());
+        }
         double pace = bounds.smoothing() * intervalMillis + (1 - bounds.smoothing()) * tookMillis;
         double bounded = Math.clamp(pace, bounds.minMillis(), bounds.maxMillis());
         boolean succeeded = result == Result.ALIVE;

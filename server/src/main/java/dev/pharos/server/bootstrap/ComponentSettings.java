@@ -1,6 +1,7 @@
 package dev.pharos.server.bootstrap;
 
 import dev.pharos.core.config.ConfigValidator;
+import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.core.naming.InstanceOverride;
 import dev.pharos.core.naming.NamingValidator;
 import dev.pharos.server.api.grpc.GrpcLimits;
@@ -121,6 +122,10 @@ public final class ComponentSettings {
                         settings.of(SettingKeys.HTTP_CONNECTIONS_MAX),
                         settings.of(SettingKeys.HTTP_PARKED_MAX),
                         settings.of(SettingKeys.HTTP_BLOCKING_MAX)));
+    }
+
+    AllowedNetworks allowedNetworks() {
+        return AllowedNetworks.parse(settings.of(SettingKeys.ALLOWED_NETWORKS));
     }
 
     AllowedOrigins origins() {

@@ -183,8 +183,12 @@ public final class NodeAssembly implements AutoCloseable {
     private void startJobs(
             NodeServices services, NamingStateMachine naming, CommandLog log, ClusterView view) {
         BooleanSupplier leads = () -> view.now().isLeading();
-        Prober prober = counted(new SocketProber(runtime), meters.probes());
-        new HealthCheckScheduler(runtime, naming::services, log, prober, leads)
+        Prober prober =
+                counted(
+                        new SocketProber(runtime, componentSettings.allowedNetworks()),
+                        meters.probes());
+        new HealthCheckScheduler(
+                        runtime, naming::services, log, prober, leads, components.findings())
                 .start(() -> naming.settings().healthChecks());
         new RetentionJob(
                         runtime,
@@ -385,7 +389,8 @@ public final class NodeAssembly implements AutoCloseable {
                 UdpSender.open(
                         loops, any, UdpSender.Limits.standard(), UdpSubscriptions::acknowledged);
         closing.push(sender::close);
-        return new UdpSubscriptions(runtime, subscriptions, sender);
+        return new UdpSubscriptions(
+                runtime, subscriptions, sender, componentSettings.allowedNetworks());
     }
 
     private Optional<TlsPort> closeLater(Optional<TlsPort> tls) {

@@ -10,6 +10,7 @@ import dev.pharos.core.naming.ServiceDefinition;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Prober;
 import java.time.Duration;
@@ -34,6 +35,8 @@ public final class HealthCheckScheduler {
     private static final Logger LOG = LoggerFactory.getLogger(HealthCheckScheduler.class);
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final Duration DEADLINE = Duration.ofMillis(500);
+    private static final String NOT_CHECKED = "instances-not-checked";
+    private static final String ALLOWED_NETWORKS = "pharos.registry.allowed-networks";
     private static final int RUNNING_MAX = 1000;
     private static final int FIRST_MIN_MILLIS = 2000;
     private static final int FIRST_SPREAD_MILLIS = 5000;
@@ -45,6 +48,7 @@ public final class HealthCheckScheduler {
     private final CommandLog log;
     private final Prober prober;
     private final BooleanSupplier leads;
+    private final Findings findings;
     private final Executor loop;
     private final Map<Subject, CheckProgress> progresses = new HashMap<>();
     private HealthCheckState.Settings settings = HealthCheckState.Settings.STANDARD;
@@ -61,6 +65,7 @@ public final class HealthCheckScheduler {
         private long seenAtTick;
         private boolean healthy;
         private boolean running;
+        private boolean notAllowed;
 
         CheckProgress(HealthCheckState healthCheckState, long dueNanos) {
             this.healthCheckState = healthCheckState;
@@ -80,8 +85,10 @@ public final class HealthCheckScheduler {
             Supplier<Collection<EncodedValue<ServiceView>>> services,
             CommandLog log,
             Prober prober,
-            BooleanSupplier leads) {
+            BooleanSupplier leads,
+            Findings findings) {
         this.leads = leads;
+        this.findings = findings;
         this.runtime = runtime;
         this.services = services;
         this.log = log;
@@ -107,7 +114,32 @@ public final class HealthCheckScheduler {
             }
         }
         progresses.values().removeIf(progress -> progress.seenAtTick != tick);
+        reportNotAllowed();
         runtime.after(TICK, loop, () -> tick(plans));
+    }
+
+    private void reportNotAllowed() {
+        List<Subject> outside =
+                progresses.entrySet().stream()
+                        .filter(entry -> entry.getValue().notAllowed)
+                        .map(Map.Entry::getKey)
+                        .toList();
+        if (outside.isEmpty()) {
+            findings.withdraw(NOT_CHECKED, ALLOWED_NETWORKS);
+            return;
+        }
+        Subject example = outside.getFirst();
+        findings.report(
+                new Findings.Finding(
+                        NOT_CHECKED,
+                        ALLOWED_NETWORKS,
+                        "persistent instances outside the allowed networks are not checked and keep their health: %d, such as %s of %s"
+                                .formatted(
+                                        outside.size(), example.address().ip(), example.service()),
+                        "add their network to "
+                                + ALLOWED_NETWORKS
+                                + " on all nodes, or set the health checker of their cluster to"
+                                + " NONE"));
     }
 
     private void checkIfDue(ServiceView service, Instance instance) {
@@ -168,6 +200,7 @@ public final class HealthCheckScheduler {
             Result result,
             long tookNanos,
             InstanceCluster cluster) {
+        progress.notAllowed = result == Result.NOT_ALLOWED;
         HealthCheckState.IntervalBounds intervalBounds =
                 settings.intervals(cluster.checker().type());
         progress.healthCheckState =

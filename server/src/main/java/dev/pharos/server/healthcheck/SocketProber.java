@@ -2,6 +2,7 @@ package dev.pharos.server.healthcheck;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.server.spi.NodeRuntime;
@@ -9,6 +10,7 @@ import dev.pharos.server.spi.Prober;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -26,9 +28,11 @@ public final class SocketProber implements Prober {
     private static final int BUSY = 503;
 
     private final NodeRuntime runtime;
+    private final AllowedNetworks allowed;
 
-    public SocketProber(NodeRuntime runtime) {
+    public SocketProber(NodeRuntime runtime, AllowedNetworks allowed) {
         this.runtime = runtime;
+        this.allowed = allowed;
     }
 
     /** Closes the socket at the deadline, whatever the check is waiting for. */
@@ -49,10 +53,15 @@ public final class SocketProber implements Prober {
         return result;
     }
 
-    private static Result check(
+    private Result check(
             Socket socket, InstanceCluster.HealthChecker checker, String ip, int port) {
         try {
-            socket.connect(new InetSocketAddress(ip, port));
+            // Resolved once: a second lookup could return an address that is not allowed.
+            InetAddress address = InetAddress.getByName(ip);
+            if (!allowed.contains(address)) {
+                return Result.NOT_ALLOWED;
+            }
+            socket.connect(new InetSocketAddress(address, port));
             if (checker.type().equals("MYSQL")) {
                 return MysqlHandshake.exchange(
                         socket, checker.properties().getOrDefault("user", ""));

@@ -1,5 +1,6 @@
 package dev.pharos.server.settings;
 
+import dev.pharos.core.model.AllowedNetworks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -396,6 +397,18 @@ public final class SettingKeys {
                     "60000ms",
                     "1s..36500d",
                     "Time after which a service without instances is removed.");
+    public static final SettingKey<String> ALLOWED_NETWORKS =
+            SERVICES.text(
+                    "pharos.registry.allowed-networks",
+                    AllowedNetworks.STANDARD,
+                    new SettingType.Text(
+                            AllowedNetworks::isValid,
+                            "networks such as 10.0.0.0/8, separated by commas",
+                            true,
+                            false),
+                    "Networks that health checks and UDP pushes may be sent to. ! before a network"
+                        + " excludes it, and the smallest network that contains an address decides."
+                        + " Instances elsewhere keep their health; clients elsewhere poll.");
     public static final SettingKey<Integer> METADATA_MAX =
             SERVICES.integer(
                     "nacos.naming.service.metadata.length",

@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap;
 
+import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
@@ -17,7 +18,9 @@ public final class LocalNode {
         int port = ReservedPorts.first(settings.of(SettingKeys.GRPC_PORT_OFFSET));
         return NodeAssembly.start(
                 runtime,
-                settings.with(SettingKeys.LISTEN_ADDRESS, "127.0.0.1").with(SettingKeys.PORT, port),
+                settings.with(SettingKeys.LISTEN_ADDRESS, "127.0.0.1")
+                        .with(SettingKeys.PORT, port)
+                        .with(SettingKeys.ALLOWED_NETWORKS, AllowedNetworks.LOOPBACK),
                 components);
     }
 }

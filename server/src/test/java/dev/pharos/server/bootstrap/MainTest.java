@@ -3,6 +3,8 @@ package dev.pharos.server.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.core.model.AllowedNetworks;
+import dev.pharos.server.settings.SettingKeys;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -129,6 +131,7 @@ final class MainTest {
         command.add(System.getProperty("java.class.path"));
         command.addAll(List.of(Main.class.getName(), "start", "--data", data.toString()));
         command.addAll(List.of("--set", "server.address=127.0.0.1"));
+        command.add("--set=" + SettingKeys.ALLOWED_NETWORKS + "=" + AllowedNetworks.LOOPBACK);
         command.addAll(List.of(flags));
         return new ProcessBuilder(command).directory(data.toFile());
     }

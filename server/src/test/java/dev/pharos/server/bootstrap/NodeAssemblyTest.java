@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
@@ -24,6 +25,7 @@ final class NodeAssemblyTest {
     private static final Settings LOCAL =
             Settings.standard()
                     .with(SettingKeys.LISTEN_ADDRESS, "127.0.0.1")
+                    .with(SettingKeys.ALLOWED_NETWORKS, AllowedNetworks.LOOPBACK)
                     .with(SettingKeys.PORT, ReservedPorts.first(1000));
 
     private final List<String> broken = new CopyOnWriteArrayList<>();

@@ -20,6 +20,7 @@ import dev.pharos.core.naming.PersistentCommand.MarkHealth;
 import dev.pharos.core.naming.PersistentCommand.Persist;
 import dev.pharos.core.naming.PersistentCommand.Unpersist;
 import dev.pharos.core.naming.PersistentCommand.UpdateCluster;
+import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.push.ManualRuntime;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.EncodedValue;
@@ -40,6 +41,7 @@ final class HealthCheckSchedulerTest {
     private final NamingState state = new NamingState(60_000, true);
     private final List<String> checks = new ArrayList<>();
     private final List<MarkHealth> results = new ArrayList<>();
+    private final FindingRegistry findings = new FindingRegistry();
     private Result result = Result.ALIVE;
     private boolean leads = true;
     private Settings settings = Settings.STANDARD;
@@ -53,7 +55,8 @@ final class HealthCheckSchedulerTest {
                         checks.add(checker.type() + " " + ip + ":" + port);
                         return CompletableFuture.completedStage(result);
                     },
-                    () -> leads);
+                    () -> leads,
+                    findings);
 
     @Test
     void checksOnTheLeaderOnly() {
@@ -98,6 +101,24 @@ final class HealthCheckSchedulerTest {
                 .hasSize(2)
                 .last()
                 .isEqualTo(new MarkHealth(ORDERS, ONE.address(), true));
+    }
+
+    @Test
+    void keepsTheHealthOfInstancesOutsideTheAllowedNetworksAndSaysSo() {
+        state.apply(new Persist(ORDERS, ONE));
+        result = Result.NOT_ALLOWED;
+        scheduler.start(() -> settings);
+
+        runtime.pass(Duration.ofMinutes(1));
+        assertThat(results).isEmpty();
+        assertThat(findings.now())
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.cause()).contains("10.0.0.1", "orders"));
+
+        state.apply(
+                new UpdateCluster(ORDERS, cluster(InstanceCluster.HealthChecker.NONE, 80, true)));
+        runtime.pass(Duration.ofSeconds(2));
+        assertThat(findings.now()).isEmpty();
     }
 
     @Test

@@ -2,7 +2,9 @@ package dev.pharos.server.healthcheck;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.server.bootstrap.SystemRuntime;
@@ -10,8 +12,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +29,8 @@ final class SocketProberTest {
 
     private final SystemRuntime runtime =
             new SystemRuntime((_, failure) -> failure.printStackTrace());
-    private final SocketProber prober = new SocketProber(runtime);
+    private final SocketProber prober =
+            new SocketProber(runtime, AllowedNetworks.parse(AllowedNetworks.LOOPBACK));
     private ServerSocket server = new ServerSocket();
 
     SocketProberTest() throws IOException {}
@@ -47,6 +52,24 @@ final class SocketProberTest {
         server.close();
         assertThat(check(InstanceCluster.HealthChecker.TCP)).isEqualTo(Result.REFUSED);
         assertThat(check(http(Map.of()))).isEqualTo(Result.REFUSED);
+    }
+
+    @Test
+    void doesNotConnectOutsideTheAllowedNetworks() throws IOException {
+        SocketProber limited = new SocketProber(runtime, AllowedNetworks.parse("127.0.0.2"));
+        for (String host : List.of("127.0.0.1", "localhost")) {
+            assertThat(
+                            limited.probe(
+                                            InstanceCluster.HealthChecker.TCP,
+                                            host,
+                                            server.getLocalPort(),
+                                            TIMEOUT)
+                                    .toCompletableFuture()
+                                    .join())
+                    .isEqualTo(Result.NOT_ALLOWED);
+        }
+        server.setSoTimeout(1);
+        assertThatThrownBy(server::accept).isInstanceOf(SocketTimeoutException.class);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.pharos.testkit.cluster;
 
+import dev.pharos.core.model.AllowedNetworks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -226,6 +227,10 @@ public final class NodeProcess implements AutoCloseable {
         command.addAll(List.of("-cp", build.classpath()));
         command.addAll(List.of(build.main(), "start", "--port", String.valueOf(port)));
         command.addAll(List.of("--data", folder.resolve("data").toString()));
+        if (build.equals(ServerBuild.current())) {
+            // Earlier releases lack the setting; their tests register loopback addresses only.
+            command.add("--set=pharos.registry.allowed-networks=" + AllowedNetworks.LOOPBACK);
+        }
         return command;
     }
 

@@ -3,6 +3,7 @@ package dev.pharos.testkit.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.model.AllowedNetworks;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -285,6 +286,7 @@ final class ScriptTest {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("PHAROS_JAVA_HOME", java);
         builder.environment().put("SERVER_ADDRESS", "127.0.0.1");
+        builder.environment().put("PHAROS_REGISTRY_ALLOWED_NETWORKS", AllowedNetworks.LOOPBACK);
         builder.environment().remove("PHAROS_DATA");
         return builder.start();
     }

@@ -104,7 +104,7 @@ final class RollingUpgradeFaultIT {
             String name = "round-" + round + "-node-" + i;
             try (Curl curl = new Curl(cluster.nodes().get(i).address())) {
                 Awaitility.await(name).until(() -> publish(curl, name).equals("true"));
-                String[] instance = {"serviceName", name, "ip", "10.0.0." + i, "port", "80"};
+                String[] instance = {"serviceName", name, "ip", "127.0.0." + i, "port", "80"};
                 assertThat(curl.ask("POST", "/v1/ns/instance", instance)).isEqualTo("ok");
             }
         }
@@ -126,7 +126,7 @@ final class RollingUpgradeFaultIT {
                 String name = "round-" + round + "-node-" + i;
                 assertThat(curl.ask("GET", CONFIGS, "dataId", name, "group", "g")).isEqualTo(name);
             }
-            assertThat(curl.instances("round-" + rounds + "-node-" + i)).contains("10.0.0." + i);
+            assertThat(curl.instances("round-" + rounds + "-node-" + i)).contains("127.0.0." + i);
         }
     }
 }

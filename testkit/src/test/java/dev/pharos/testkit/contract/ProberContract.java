@@ -2,6 +2,7 @@ package dev.pharos.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.server.bootstrap.SystemRuntime;
@@ -57,7 +58,9 @@ final class ProberContract {
     ProberContract(Kind kind) {
         this.prober =
                 switch (kind) {
-                    case SOCKET -> new SocketProber(runtime);
+                    case SOCKET ->
+                            new SocketProber(
+                                    runtime, AllowedNetworks.parse(AllowedNetworks.LOOPBACK));
                     case SCRIPTED -> scripted;
                 };
     }

@@ -2,6 +2,7 @@ package dev.pharos.testkit.contract;
 
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.config.ConfigValidator;
+import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
@@ -144,7 +145,9 @@ final class PushChannelFixture implements AutoCloseable {
                         any,
                         new UdpSender.Limits(ACK, 1 << 16),
                         UdpSubscriptions::acknowledged);
-        subscriptions = new UdpSubscriptions(runtime, watching, sender);
+        subscriptions =
+                new UdpSubscriptions(
+                        runtime, watching, sender, AllowedNetworks.parse(AllowedNetworks.LOOPBACK));
         AccessControl access = new AccessControl(() -> AccessView.EMPTY);
         PatternSubscriptionService.Limits limits = new PatternSubscriptionService.Limits(9, 9);
         ServiceCatalogService catalog = new ServiceCatalogService(validator, writer, naming);

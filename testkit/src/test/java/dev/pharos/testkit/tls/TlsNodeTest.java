@@ -3,6 +3,7 @@ package dev.pharos.testkit.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.server.bootstrap.ComponentSettings;
 import dev.pharos.server.bootstrap.NodeAssembly;
 import dev.pharos.server.bootstrap.NodeComponents;
@@ -189,6 +190,7 @@ final class TlsNodeTest {
         return Settings.standard()
                 .with(SettingKeys.PORT, FreePorts.forNode())
                 .with(SettingKeys.LISTEN_ADDRESS, "127.0.0.1")
+                .with(SettingKeys.ALLOWED_NETWORKS, AllowedNetworks.LOOPBACK)
                 .with(SettingKeys.HTTP_TLS, "true")
                 .with(SettingKeys.GRPC_TLS, true)
                 .with(SettingKeys.GRPC_CERTIFICATE, certificate.chain().toString())

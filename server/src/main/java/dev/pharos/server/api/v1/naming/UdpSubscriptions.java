@@ -1,5 +1,6 @@
 package dev.pharos.server.api.v1.naming;
 
+import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.api.json.InvalidJsonException;
@@ -44,13 +45,18 @@ public final class UdpSubscriptions {
     private final NodeRuntime runtime;
     private final SubscriptionService subscriptions;
     private final UdpSender sender;
+    private final AllowedNetworks allowed;
     private final Executor loop;
     private final PushStatistics statistics;
     private final Map<Key, UdpSubscriber> subscribers = new ConcurrentHashMap<>();
 
     public UdpSubscriptions(
-            NodeRuntime runtime, SubscriptionService subscriptions, UdpSender sender) {
+            NodeRuntime runtime,
+            SubscriptionService subscriptions,
+            UdpSender sender,
+            AllowedNetworks allowed) {
         this.runtime = runtime;
+        this.allowed = allowed;
         this.subscriptions = subscriptions;
         this.sender = sender;
         this.loop = runtime.loop("udp");
@@ -89,7 +95,8 @@ public final class UdpSubscriptions {
      */
     public Optional<ServiceList> subscribe(
             Caller caller, ServiceName service, String clusters, InetSocketAddress receiver) {
-        if (PUSHABLE.stream().noneMatch(caller.agent()::startsWith)) {
+        if (PUSHABLE.stream().noneMatch(caller.agent()::startsWith)
+                || !allowed.contains(receiver.getAddress())) {
             return Optional.empty();
         }
         String ip = receiver.getAddress().getHostAddress();

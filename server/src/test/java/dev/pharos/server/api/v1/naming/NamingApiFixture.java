@@ -7,6 +7,7 @@ import dev.pharos.core.access.AccessOutcome;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigOutcome;
+import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.naming.NamingValidator;
 import dev.pharos.core.naming.PersistentCommand;
@@ -96,7 +97,9 @@ final class NamingApiFixture implements AutoCloseable {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         UdpSender.Limits.standard(),
                         UdpSubscriptions::acknowledged);
-        UdpSubscriptions pushes = new UdpSubscriptions(runtime, subscriptions, sender);
+        UdpSubscriptions pushes =
+                new UdpSubscriptions(
+                        runtime, subscriptions, sender, AllowedNetworks.parse("127.0.0.1"));
         this.section =
                 NamingV1.section(
                         runtime,

@@ -405,6 +405,7 @@ final class NamingV1Test {
         String list = "instance/list?serviceName=s&clientIP=127.0.0.1&udpPort=9";
         assertThat(api.send("GET", list)).contains("\"hosts\":[]");
         api.call("GET", list.replace("127.0.0.1", "some.host"), NamingApiFixture.SDK);
+        api.call("GET", list.replace("127.0.0.1", "127.0.0.2"), NamingApiFixture.SDK);
         assertThat(api.send("GET", "service/subscribers?serviceName=s"))
                 .isEqualTo("{\"subscribers\":[],\"count\":0}");
     }

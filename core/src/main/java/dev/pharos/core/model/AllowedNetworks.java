@@ -1,0 +1,94 @@
+package dev.pharos.core.model;
+
+import java.net.InetAddress;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The addresses that a node may send health checks and UDP pushes to. Clients name these addresses,
+ * so without a limit anybody who may register could make the node send anywhere.
+ *
+ * <p>Written as networks in CIDR notation, separated by commas; {@code !} before one excludes it.
+ * The smallest network that contains an address decides, and an address in none is not allowed.
+ */
+public final class AllowedNetworks {
+    /** All but link-local addresses, where clouds serve credentials, and multicast addresses. */
+    public static final String STANDARD =
+            "0.0.0.0/0,::/0,!169.254.0.0/16,!fe80::/10,!224.0.0.0/4,!ff00::/8";
+
+    /** This machine alone. */
+    public static final String LOOPBACK = "127.0.0.0/8,::1";
+
+    private static final Comparator<Network> DECIDING_FIRST =
+            Comparator.comparingInt(Network::prefixBits)
+                    .reversed()
+                    .thenComparing(Network::isAllowed);
+
+    private final List<Network> networks;
+
+    private record Network(InetAddress base, int prefixBits, boolean isAllowed) {
+        static Network parse(String text) {
+            boolean isExcluded = text.startsWith("!");
+            String[] parts = text.substring(isExcluded ? 1 : 0).split("/", 2);
+            // The JDK would read "10.1" as 10.0.0.1.
+            if (!parts[0].contains(":") && !parts[0].matches("\\d+(\\.\\d+){3}")) {
+                throw new IllegalArgumentException("not an address: " + parts[0]);
+            }
+            InetAddress base = InetAddress.ofLiteral(parts[0]);
+            int allBits = base.getAddress().length * Byte.SIZE;
+            int prefixBits = parts.length == 1 ? allBits : Integer.parseInt(parts[1]);
+            if (prefixBits < 0 || prefixBits > allBits) {
+                throw new IllegalArgumentException("not a prefix length: " + prefixBits);
+            }
+            return new Network(base, prefixBits, !isExcluded);
+        }
+
+        boolean contains(byte[] address) {
+            byte[] own = base.getAddress();
+            if (own.length != address.length) {
+                return false;
+            }
+            int byteIndex = Arrays.mismatch(own, address);
+            if (byteIndex < 0) {
+                return true;
+            }
+            int differing = (own[byteIndex] ^ address[byteIndex]) << (Integer.SIZE - Byte.SIZE);
+            return byteIndex * Byte.SIZE + Integer.numberOfLeadingZeros(differing) >= prefixBits;
+        }
+    }
+
+    private AllowedNetworks(List<Network> networks) {
+        this.networks = networks;
+    }
+
+    /** Parses a list. Fails: {@code IllegalArgumentException} for an entry that is no network. */
+    public static AllowedNetworks parse(String text) {
+        return new AllowedNetworks(
+                Arrays.stream(text.split("[,\\s]+", -1))
+                        .filter(entry -> !entry.isEmpty())
+                        .map(Network::parse)
+                        .sorted(DECIDING_FIRST)
+                        .toList());
+    }
+
+    /** Returns whether {@link #parse} accepts a list. */
+    public static boolean isValid(String text) {
+        try {
+            parse(text);
+            return true;
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    public boolean contains(InetAddress address) {
+        byte[] bytes = address.getAddress();
+        for (Network network : networks) {
+            if (network.contains(bytes)) {
+                return network.isAllowed();
+            }
+        }
+        return false;
+    }
+}
