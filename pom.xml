@@ -39,6 +39,7 @@
         <jspecify.version>1.0.0</jspecify.version>
         <logback.version>1.5.34</logback.version>
         <picocli.version>4.7.7</picocli.version>
+        <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
         <mariadb.version>3.5.8</mariadb.version>
         <micrometer.version>1.17.2</micrometer.version>
         <prometheus.version>1.7.0</prometheus.version>
@@ -168,6 +169,11 @@
                 <groupId>org.mariadb.jdbc</groupId>
                 <artifactId>mariadb-java-client</artifactId>
                 <version>${mariadb.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.snakeyaml</groupId>
+                <artifactId>snakeyaml-engine</artifactId>
+                <version>${snakeyaml-engine.version}</version>
             </dependency>
             <dependency>
                 <groupId>info.picocli</groupId>

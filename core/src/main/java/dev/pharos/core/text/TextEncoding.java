@@ -83,7 +83,7 @@ public final class TextEncoding {
     }
 
     /** Decodes UTF-8; returns nothing if any byte is invalid. */
-    static Optional<String> utf8(byte[] bytes) {
+    public static Optional<String> utf8(byte[] bytes) {
         String text = new String(bytes, UTF_8);
         return Arrays.equals(text.getBytes(UTF_8), bytes) ? Optional.of(text) : Optional.empty();
     }
@@ -128,7 +128,7 @@ public final class TextEncoding {
     }
 
     /** Detects the encoding of bytes that are not Unicode: GBK or windows-1252. */
-    static Charset legacy(byte[] bytes) {
+    public static Charset legacy(byte[] bytes) {
         int frequent = 0;
         int others = 0;
         int next = 0;

@@ -5,10 +5,11 @@ import static java.net.HttpURLConnection.HTTP_CONFLICT;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.service.ConfigTypes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -33,8 +34,8 @@ import picocli.CommandLine.Parameters;
             "  pharos config put app.yaml app.yaml --new                  only if it is new"
         })
 final class ConfigPutCli implements Callable<Integer> {
-    /** File extensions that differ from the name of their type. */
-    private static final Map<String, String> ENDINGS = Map.of("yml", "yaml", "txt", "text");
+    /** Fields that a publish clears unless it repeats them. */
+    private static final List<String> KEPT = List.of("desc", "use", "effect", "schema");
 
     @Mixin private TargetNode target = new TargetNode();
     @Mixin private OutputFormat format = new OutputFormat();
@@ -77,8 +78,11 @@ final class ConfigPutCli implements Callable<Integer> {
         Optional<JsonObject> before = ConfigCli.find(node, options);
         Map<String, String> form = new TreeMap<>(options.toParameters(Map.of("content", text)));
         type.or(() -> before.flatMap(one -> one.text("type")).filter(name -> !name.isEmpty()))
-                .or(() -> typeOf(options.dataId()))
+                .or(() -> ConfigTypes.ofName(options.dataId()))
                 .ifPresent(name -> form.put("type", name));
+        for (String field : KEPT) {
+            before.flatMap(one -> one.text(field)).ifPresent(value -> form.put(field, value));
+        }
         NodeClient.Response response = node.send(ConfigCli.CONFIGS, expected(), form);
         if (response.status() == HTTP_CONFLICT && (fresh || md5.isPresent())) {
             throw new IOException(conflict(node));
@@ -92,15 +96,6 @@ final class ConfigPutCli implements Callable<Integer> {
             format.out().println("published " + options);
         }
         return 0;
-    }
-
-    /** Returns the type by the extension of the name; empty when it has none that is known. */
-    private static Optional<String> typeOf(String dataId) {
-        String ending = dataId.substring(dataId.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
-        String name = ENDINGS.getOrDefault(ending, ending);
-        return dataId.contains(".") && ConfigContent.TYPES.contains(name)
-                ? Optional.of(name)
-                : Optional.empty();
     }
 
     /** Returns the condition as headers, so that the node checks it atomically with the publish. */

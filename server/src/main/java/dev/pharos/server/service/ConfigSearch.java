@@ -1,6 +1,7 @@
 package dev.pharos.server.service;
 
 import dev.pharos.core.config.Configuration;
+import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -87,18 +88,23 @@ public record ConfigSearch(
 
     /** Returns the test for a match, to be used for many configurations. */
     Predicate<Configuration> matcher() {
-        Predicate<String> dataIds = matcher(dataId);
-        Predicate<String> groups = matcher(group);
+        Predicate<ConfigKey> names = nameMatcher();
         Predicate<String> texts = matcher(text);
         return config ->
-                dataIds.test(config.key().dataId())
-                        && groups.test(config.key().group())
+                names.test(config.key())
                         && (app.isEmpty() || app.equals(config.metadata().app().orElse("")))
                         && (types.isEmpty() || types.contains(config.content().type()))
                         && (tags.isEmpty()
                                 || config.metadata().tags().orElse(List.of()).stream()
-                                        .anyMatch(tags::contains))
+                                        .anyMatch(tag -> tags.contains(tag.strip())))
                         && (text.isEmpty() || texts.test(config.content().text()));
+    }
+
+    /** Returns the test of data id and group alone. */
+    Predicate<ConfigKey> nameMatcher() {
+        Predicate<String> dataIds = matcher(dataId);
+        Predicate<String> groups = matcher(group);
+        return key -> dataIds.test(key.dataId()) && groups.test(key.group());
     }
 
     private Predicate<String> matcher(String pattern) {

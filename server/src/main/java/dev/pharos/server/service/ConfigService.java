@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /**
  * Publishes, reads, removes and watches configurations for all client protocols. The only place
@@ -113,14 +114,21 @@ public final class ConfigService {
                 : writer.append(caller, new Remove(key, author(caller), runtime.millis()));
     }
 
-    /** Removes the formal versions with these ids; one that does not exist is no error. */
+    /**
+     * Removes the formal versions with these ids; one that does not exist is no error. Removes none
+     * unless the caller may remove all.
+     */
     public CompletionStage<Void> removeAll(Caller caller, List<Long> ids) {
-        CompletionStage<Void> removed = CompletableFuture.completedStage(null);
-        for (long id : ids) {
-            Optional<Configuration> config = byId(id);
-            if (config.isPresent()) {
-                removed = removed.thenCombine(remove(caller, config.get().key()), (_, _) -> null);
+        List<Configuration> found = ids.stream().flatMap(id -> byId(id).stream()).toList();
+        for (Configuration config : found) {
+            if (!writer.access().permits(caller, Action.WRITE, Resource.of(config.key()))) {
+                throw new FaultException(
+                        new Fault.Denied("change", "configuration " + config.id()));
             }
+        }
+        CompletionStage<Void> removed = CompletableFuture.completedStage(null);
+        for (Configuration config : found) {
+            removed = removed.thenCombine(remove(caller, config.key()), (_, _) -> null);
         }
         return removed;
     }
@@ -323,11 +331,36 @@ public final class ConfigService {
         return Page.of(readable(caller, search.namespace(), searches.find(search)), page);
     }
 
+    /** Returns the configurations with matching names that have only gray releases. */
+    public List<ConfigView> searchGrayOnly(Caller caller, ConfigSearch search) {
+        Predicate<ConfigKey> names = search.nameMatcher();
+        return stateMachine.configs(search.namespace()).stream()
+                .map(EncodedValue::value)
+                .filter(view -> view.formal().isEmpty())
+                .filter(view -> names.test(view.key()) && isReadable(caller, view.key()))
+                .toList();
+    }
+
     /** Returns the formal version with an id from a search result. */
     public Optional<Configuration> findById(Caller caller, long id) {
         Optional<Configuration> found = byId(id);
-        found.ifPresent(config -> writer.access().requireRead(caller, config.key()));
+        found.ifPresent(config -> requireRead(caller, config.key(), "configuration " + id));
         return found;
+    }
+
+    /** Refuses in the caller's own words, since it may not learn the name behind a number. */
+    private void requireRead(Caller caller, ConfigKey key, String requested) {
+        if (!isReadable(caller, key)) {
+            throw new FaultException(new Fault.Denied("read", requested));
+        }
+    }
+
+    /** Returns the formal version that a publish would replace. Needs the right to change it. */
+    Optional<Configuration> findReplaced(Caller caller, ConfigKey key) {
+        writer.access().requireWrite(caller, key);
+        return stateMachine
+                .findConclusively(() -> stateMachine.find(key))
+                .flatMap(view -> view.value().formal());
     }
 
     private List<Configuration> readable(
@@ -362,7 +395,7 @@ public final class ConfigService {
      */
     public Optional<HistoryRow.RowWithBody> historyRow(Caller caller, long number) {
         Optional<HistoryRow.RowWithBody> found = historyRow(number);
-        found.ifPresent(row -> writer.access().requireRead(caller, row.body().key()));
+        found.ifPresent(row -> requireRead(caller, row.body().key(), "history row " + number));
         return found;
     }
 

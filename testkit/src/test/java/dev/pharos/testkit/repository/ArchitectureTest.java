@@ -171,6 +171,7 @@ final class ArchitectureTest {
         checkLibrary("java.sql..", HEALTHCHECK, STORAGE);
         checkLibrary("com.zaxxer.hikari..", STORAGE);
         checkLibrary("org.mariadb..", STORAGE);
+        checkLibrary("org.snakeyaml..", API);
     }
 
     @Test

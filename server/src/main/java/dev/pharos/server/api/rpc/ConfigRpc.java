@@ -10,6 +10,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.text.CommaList;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
@@ -19,7 +20,6 @@ import dev.pharos.server.service.ConfigService.ListenedConfig;
 import dev.pharos.server.service.PublishRequest;
 import dev.pharos.server.spi.Caller;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -159,12 +159,7 @@ final class ConfigRpc {
     private static ConfigMetadata description(Map<String, String> more) {
         return new ConfigMetadata(
                 Optional.ofNullable(more.get("appName")),
-                Optional.ofNullable(more.get("config_tags"))
-                        .map(
-                                tags ->
-                                        Arrays.stream(tags.split(",", -1))
-                                                .filter(tag -> !tag.isBlank())
-                                                .toList()),
+                Optional.ofNullable(more.get("config_tags")).map(CommaList::parse),
                 Optional.ofNullable(more.get("desc")),
                 Optional.ofNullable(more.get("use")),
                 Optional.ofNullable(more.get("effect")),

@@ -62,12 +62,9 @@ public final class ConfigBodies {
     }
 
     /** Returns an archive of configurations. */
-    HttpResponse archive(HttpCall call, List<Configuration> configs, boolean isSecondForm) {
+    HttpResponse archive(HttpCall call, ConfigArchive archive) {
         return response(
-                call,
-                characters(configs),
-                "application/octet-stream",
-                out -> ConfigArchive.write(out, configs, isSecondForm));
+                call, characters(archive.configs()), "application/octet-stream", archive::writeTo);
     }
 
     private HttpResponse response(

@@ -3,19 +3,17 @@ package dev.pharos.server.api.shared;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.config.Configuration;
+import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.Json;
-import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.api.shared.ConfigTransfers.Outcome.Refused;
-import dev.pharos.server.api.shared.ConfigTransfers.Outcome.Stored;
+import dev.pharos.server.api.shared.TransferOutcome.Refusal;
 import dev.pharos.server.service.ConfigImportService;
 import dev.pharos.server.service.ConfigImportService.Entry;
 import dev.pharos.server.service.ConfigImportService.ImportPolicy;
 import dev.pharos.server.service.ConfigImportService.Progress;
-import dev.pharos.server.service.ConfigImportService.Report;
 import dev.pharos.server.service.ConfigImportService.Target;
 import dev.pharos.server.service.ConfigSearch;
 import dev.pharos.server.service.ConfigService;
@@ -49,20 +47,6 @@ public final class ConfigTransfers {
 
     /** Held while an archive is unpacked and stored, since each may take a sixth of the heap. */
     private final Lock unpacking = new ReentrantLock(true);
-
-    /** Result of an import or a clone. */
-    public sealed interface Outcome {
-        /** Configurations were stored; {@code ignored} names files that are none. */
-        record Stored(Report report, List<String> ignored) implements Outcome {}
-
-        /** Nothing was stored, because of the target, the file or the selection. */
-        enum Refused implements Outcome {
-            NAMESPACE_UNKNOWN,
-            NO_FILE,
-            EMPTY,
-            NOTHING_SELECTED
-        }
-    }
 
     /** Members of a JSON object that selects a configuration to clone. */
     public record CloneNames(String id, String group, String dataId) {}
@@ -104,29 +88,51 @@ public final class ConfigTransfers {
                                 .flatMap(id -> configs.findById(caller, id).stream())
                                 .toList();
         String name = "nacos_config_export_" + STAMP.format(Instant.now()) + ".zip";
-        return bodies.archive(call, chosen, isSecondForm)
-                .withHeader("Content-Disposition", "attachment;filename=" + name);
+        List<GrayName> leftOut = new ArrayList<>();
+        chosen.forEach(config -> leftOut.addAll(grays(caller, config)));
+        if (ids.isEmpty()) {
+            configs.searchGrayOnly(caller, search).stream()
+                    .flatMap(GrayName::allOf)
+                    .forEach(leftOut::add);
+        }
+        HttpResponse archive =
+                bodies.archive(call, new ConfigArchive(chosen, leftOut, isSecondForm))
+                        .withHeader("Content-Disposition", "attachment;filename=" + name);
+        return leftOut.isEmpty()
+                ? archive
+                : archive.withHeader("Gray-Releases-Left-Out", String.valueOf(leftOut.size()));
+    }
+
+    private List<GrayName> grays(Caller caller, Configuration config) {
+        return configs.find(caller, config.key()).stream()
+                .flatMap(view -> GrayName.allOf(view.value()))
+                .toList();
     }
 
     /** Stores the configurations of the archive in the parameter {@code file}. Blocks. */
-    public Outcome importArchive(HttpCall call, Caller caller, Target target, Progress progress) {
+    public TransferOutcome importArchive(
+            HttpCall call, Caller caller, Target target, Progress progress) {
         Optional<HttpCall.Upload> file = call.file("file");
         if (file.isEmpty()) {
-            return Refused.NO_FILE;
+            return TransferOutcome.refused(Refusal.NO_FILE);
         }
         if (!imports.isKnown(target.namespace())) {
-            return Refused.NAMESPACE_UNKNOWN;
+            return TransferOutcome.refused(Refusal.NAMESPACE_UNKNOWN);
+        }
+        if (!ZipReader.isZip(file.get().content())) {
+            return TransferOutcome.refused(Refusal.NO_ZIP);
         }
         if (!awaitTurn(progress)) {
-            return new Stored(new Report(0, List.of(), List.of()), List.of());
+            return TransferOutcome.empty(List.of());
         }
         try {
-            ConfigArchive.Contents contents = ConfigArchive.read(file.get().content());
+            ArchiveReader.Contents contents = ArchiveReader.read(file.get().content());
             return contents.entries().isEmpty()
-                    ? Refused.EMPTY
-                    : new Stored(
+                    ? TransferOutcome.empty(contents.remarks())
+                    : TransferOutcome.of(
                             imports.store(caller, target, contents.entries(), progress),
-                            contents.ignored());
+                            contents.remarks(),
+                            List.of());
         } finally {
             unpacking.unlock();
         }
@@ -166,81 +172,44 @@ public final class ConfigTransfers {
     }
 
     /** Stores configurations under other names or in another namespace. Blocks. */
-    public Outcome clone(List<Selected> selected, Caller caller, Target target) {
+    public TransferOutcome clone(List<Selected> selected, Caller caller, Target target) {
         if (selected.isEmpty()) {
-            return Refused.NOTHING_SELECTED;
+            return TransferOutcome.refused(Refusal.NOTHING_SELECTED);
         }
         if (!imports.isKnown(target.namespace())) {
-            return Refused.NAMESPACE_UNKNOWN;
+            return TransferOutcome.refused(Refusal.NAMESPACE_UNKNOWN);
         }
         List<Entry> entries = new ArrayList<>();
-        for (Selected one : selected) {
+        List<FileRemark> remarks = new ArrayList<>();
+        List<GrayName> leftOut = new ArrayList<>();
+        for (Selected one : selected.stream().distinct().toList()) {
             Optional<Configuration> found = configs.findById(caller, one.id());
-            found.map(
-                            config ->
-                                    Entry.of(
-                                            config,
-                                            one.group().orElse(config.key().group()),
-                                            one.dataId().orElse(config.key().dataId())))
-                    .ifPresent(entries::add);
+            if (found.isEmpty()) {
+                remarks.add(
+                        new FileRemark(
+                                FileRemark.Kind.UNRECOGNIZED,
+                                String.valueOf(one.id()),
+                                "no configuration has this id"));
+                continue;
+            }
+            ConfigKey key = found.get().key();
+            entries.add(
+                    Entry.of(
+                            found.get(),
+                            one.group().orElse(key.group()),
+                            one.dataId().orElse(key.dataId())));
+            leftOut.addAll(grays(caller, found.get()));
         }
         return entries.isEmpty()
-                ? Refused.EMPTY
-                : new Stored(
-                        imports.store(caller, target, entries, Progress.UNOBSERVED), List.of());
+                ? TransferOutcome.empty(remarks)
+                : TransferOutcome.of(
+                        imports.store(caller, target, entries, Progress.UNOBSERVED),
+                        remarks,
+                        leftOut);
     }
 
-    /**
-     * Returns the answer of the API v3. A refusal has status 200 too. Source: golden
-     * 52-admin-config-v3/import-*, clone-*.
-     */
-    public static HttpResponse response(Outcome outcome) {
-        return Results.of(
-                outcome instanceof Refused refused ? code(refused) : ResultCode.SUCCESS,
-                json -> json.object("data", data -> members(data, outcome)));
-    }
-
-    private static ResultCode code(Refused refused) {
-        return switch (refused) {
-            case NAMESPACE_UNKNOWN -> ResultCode.NAMESPACE_NOT_FOUND;
-            case NO_FILE, EMPTY -> ResultCode.IMPORT_EMPTY;
-            case NOTHING_SELECTED -> ResultCode.NOTHING_SELECTED;
-        };
-    }
-
-    /** Writes the data of an answer. */
-    public static void members(JsonWriter json, Outcome outcome) {
-        switch (outcome) {
-            case Stored stored -> members(json, stored);
-            case Refused.NO_FILE -> {}
-            case Refused _ -> json.number("succCount", 0);
-        }
-    }
-
-    private static void members(JsonWriter json, Stored stored) {
-        Report report = stored.report();
-        json.number("succCount", report.stored()).number("skipCount", report.skipped().size());
-        names(json, "failData", report.failed());
-        names(json, "skipData", report.skipped());
-        if (!stored.ignored().isEmpty()) {
-            json.number("unrecognizedCount", stored.ignored().size())
-                    .array(
-                            "unrecognizedData",
-                            stored.ignored(),
-                            (array, name) -> array.element(item -> item.text("itemName", name)));
-        }
-    }
-
-    private static void names(JsonWriter json, String member, List<Entry> entries) {
-        if (!entries.isEmpty()) {
-            json.array(
-                    member,
-                    entries,
-                    (array, entry) ->
-                            array.element(
-                                    name ->
-                                            name.text("dataId", entry.dataId())
-                                                    .text("group", entry.group())));
-        }
+    /** Returns the answer of the API v3. */
+    public static HttpResponse response(TransferOutcome outcome) {
+        return outcome.response();
     }
 }

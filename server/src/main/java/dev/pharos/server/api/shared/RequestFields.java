@@ -7,13 +7,13 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
+import dev.pharos.core.text.CommaList;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.json.IpAddressParser;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.TrimmedParameters;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.spi.Caller;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -71,15 +71,12 @@ public record RequestFields(HttpCall call) {
 
     /** Returns the numbers of a list with commas; empty when the parameter is absent. */
     public List<Long> numbers(String name) {
-        return list(name).stream().map(value -> number(name, value.strip())).toList();
+        return list(name).stream().map(value -> number(name, value)).toList();
     }
 
     /** Returns the parts of a list with commas, each once. */
     public List<String> list(String name) {
-        return Arrays.stream(text(name, "").split(",", -1))
-                .filter(part -> !part.isBlank())
-                .distinct()
-                .toList();
+        return CommaList.parse(text(name, ""));
     }
 
     /** Returns the namespace; the public one when none is named. */

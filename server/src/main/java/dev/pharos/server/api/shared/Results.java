@@ -71,8 +71,7 @@ public final class Results {
         return of(status, code, code.message(), json -> json.text("data", reason));
     }
 
-    private static HttpResponse of(
-            int status, ResultCode code, String message, Consumer<JsonWriter> data) {
+    static HttpResponse of(int status, ResultCode code, String message, Consumer<JsonWriter> data) {
         return HttpResponse.json(
                 status,
                 JsonWriter.object(

@@ -1,5 +1,7 @@
 package dev.pharos.server.api.shared;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,19 +13,29 @@ import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.ConfigImportService.Entry;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.text.Normalizer;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ConfigArchiveTest {
     @Test
@@ -34,8 +46,8 @@ final class ConfigArchiveTest {
                         config("..", "...", "dots", "text", ""),
                         config("G", "数据:1", "汉字\r\n", "properties", "yes"));
         for (boolean isSecondForm : new boolean[] {true, false}) {
-            ConfigArchive.Contents contents = ConfigArchive.read(write(configs, isSecondForm));
-            assertThat(contents.ignored()).isEmpty();
+            ArchiveReader.Contents contents = ArchiveReader.read(write(configs, isSecondForm));
+            assertThat(contents.remarks()).isEmpty();
             assertThat(contents.entries())
                     .extracting(Entry::group, Entry::dataId, Entry::text)
                     .containsExactly(
@@ -48,7 +60,7 @@ final class ConfigArchiveTest {
     @Test
     void secondFormKeepsTypeApplicationAndDescription() throws Exception {
         Configuration config = config("G", "d", "x", "toml", "it's: \"quoted\"\n# 100%");
-        Entry read = ConfigArchive.read(write(List.of(config), true)).entries().getFirst();
+        Entry read = ArchiveReader.read(write(List.of(config), true)).entries().getFirst();
         assertThat(read.type()).isEqualTo("toml");
         assertThat(read.metadata().app()).contains("shop");
         assertThat(read.metadata().desc()).contains("it's: \"quoted\"\n# 100%");
@@ -88,8 +100,8 @@ final class ConfigArchiveTest {
                       lines
                 """
                         .replace("  -\n    dataId", "  - dataId");
-        ConfigArchive.Contents contents =
-                ConfigArchive.read(
+        ArchiveReader.Contents contents =
+                ArchiveReader.read(
                         zip(
                                 Map.of(
                                         "G/a.properties",
@@ -111,17 +123,20 @@ final class ConfigArchiveTest {
 
     @Test
     void namesFilesThatAreNoConfigurations() throws Exception {
-        ConfigArchive.Contents contents =
-                ConfigArchive.read(zip(Map.of("root", "x", "G/a", "a", "G/deep/b", "b")));
+        ArchiveReader.Contents contents =
+                ArchiveReader.read(zip(Map.of("root", "x", "G/a", "a", "G/deep/b", "b")));
         assertThat(contents.entries()).extracting(Entry::dataId).containsExactly("a");
-        assertThat(contents.ignored()).containsExactlyInAnyOrder("root", "G/deep/b");
+        assertThat(contents.remarks())
+                .extracting(FileRemark::name)
+                .containsExactlyInAnyOrder("root", "G/deep/b");
     }
 
     @Test
     void refusesBrokenMetadataWithItsPlace() throws Exception {
         byte[] archive = zip(Map.of("G/a", "a", ".metadata.yml", "metadata:\n- group: G\n  {"));
-        assertThatThrownBy(() -> ConfigArchive.read(archive))
-                .hasMessage(".metadata.yml: unreadable (expected: name: value in line 3)");
+        assertThatThrownBy(() -> ArchiveReader.read(archive))
+                .hasMessageStartingWith(".metadata.yml: unreadable")
+                .hasMessageContaining("line 3");
     }
 
     /** A small file can unpack to any length. */
@@ -131,24 +146,187 @@ final class ConfigArchiveTest {
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             zip.putNextEntry(new ZipEntry("G/zeros"));
             byte[] zeros = new byte[1 << 20];
-            long limit = Runtime.getRuntime().maxMemory() / 6;
+            long limit = Math.min(Runtime.getRuntime().maxMemory() / 6, 1 << 30);
             for (long written = 0; written <= Math.max(limit, 16L << 20); written += zeros.length) {
                 zip.write(zeros);
             }
         }
-        assertThatThrownBy(() -> ConfigArchive.read(bytes.toByteArray()))
+        assertThatThrownBy(() -> ArchiveReader.read(bytes.toByteArray()))
                 .hasMessageStartingWith("unpacked file in bytes: ");
     }
 
-    private static byte[] zip(Map<String, String> files) throws IOException {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                " a ",
+                "null",
+                "~",
+                "007",
+                "1e3",
+                "- x",
+                "a: b #c",
+                "---",
+                "...",
+                "--- a",
+                "[",
+                "'\"",
+                "${HOME}",
+                "\n a\r\n\t",
+                "\u0085\u2028\u00a0",
+                "\uFEFFa"
+            })
+    void keepsAnyDescription(String desc) throws Exception {
+        byte[] archive = write(List.of(config("007", "true", "\uFEFFx\r\n", "text", desc)), true);
+        Entry read = ArchiveReader.read(archive).entries().getFirst();
+        assertThat(read.metadata().desc()).contains(desc);
+        assertThat(List.of(read.group(), read.dataId(), read.text()))
+                .containsExactly("007", "true", "\uFEFFx\r\n");
+    }
+
+    /** The parser reads in blocks, which end inside some of these characters. */
+    @Test
+    void keepsCharactersOfTwoCodeUnits() throws Exception {
+        String desc = "a🚀".repeat(3000);
+        byte[] archive = write(List.of(config("G", "d", "x", "text", desc)), true);
+        assertThat(ArchiveReader.read(archive).entries().getFirst().metadata().desc())
+                .contains(desc);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UTF-8, 订单, ''",
+        "UTF-8, größe, export/",
+        "GBK, 订单, 导出/",
+        "GBK, 系统, ./",
+        "IBM850, größe, a\\b\\"
+    })
+    void readsNamesAndFoldersAsSystemsWriteThem(String encoding, String dataId, String folder)
+            throws Exception {
+        for (boolean isListed : new boolean[] {true, false}) {
+            Map<String, byte[]> files = new LinkedHashMap<>();
+            String separator = folder.contains("\\") ? "\\" : "/";
+            // ISO 8859-1 writes the bytes as they are, and does not mark the name as UTF-8.
+            UnaryOperator<String> raw =
+                    name ->
+                            new String(
+                                    (folder + name).getBytes(Charset.forName(encoding)),
+                                    ISO_8859_1);
+            String written =
+                    encoding.equals("UTF-8")
+                            ? Normalizer.normalize(dataId, Normalizer.Form.NFD)
+                            : dataId;
+            files.put(raw.apply("G" + separator), new byte[0]);
+            files.put(raw.apply("G" + separator + written), bytes("x"));
+            files.put(raw.apply(".DS_Store"), new byte[] {0, 0, -1});
+            files.put(raw.apply("G" + separator + "Thumbs.db"), bytes("x"));
+            files.put("__MACOSX/._G", bytes("x"));
+            if (isListed) {
+                String yaml =
+                        "\uFEFF---\r\nmetadata:\r\n  - {group: G, dataId: " + dataId + "}\r\n";
+                files.put(raw.apply(".metadata.yml"), yaml.getBytes(UTF_16LE));
+            }
+            ArchiveReader.Contents contents = ArchiveReader.read(zip(files, ISO_8859_1));
+            assertThat(contents.entries())
+                    .extracting(Entry::group, Entry::dataId, Entry::text)
+                    .containsExactly(tuple("G", dataId, "x"));
+            assertThat(contents.remarks())
+                    .hasSize(3)
+                    .allMatch(remark -> remark.kind() == FileRemark.Kind.IGNORED);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UTF-8, true, 名称: 订单服务",
+        "UTF-16LE, true, 名称: 订单服务",
+        "UTF-16BE, false, name: orders",
+        "GBK, false, 名称: 订单服务",
+        "windows-1252, false, name: Größe"
+    })
+    void convertsContentsAndSaysSo(String encoding, boolean hasMark, String text) throws Exception {
+        byte[] saved =
+                ((hasMark ? "\uFEFF" : "") + text + "\r\n").getBytes(Charset.forName(encoding));
+        ArchiveReader.Contents contents = ArchiveReader.read(zip(Map.of("G/a", saved), UTF_8));
+        assertThat(contents.entries()).extracting(Entry::text).containsExactly(text + "\r\n");
+        assertThat(contents.remarks())
+                .extracting(FileRemark::kind)
+                .containsExactly(FileRemark.Kind.CONVERTED);
+    }
+
+    @Test
+    void findsListedFilesThatWindowsHasRenamedAndNamesTheRest() throws Exception {
+        String yaml =
+                """
+                metadata:
+                - {group: dev, dataId: 'a:1', type: YML, configTags: [eu, ' shop']}
+                - {group: DEV, dataId: missing}
+                - {group: DEV, dataId: picture}
+                """;
+        Map<String, byte[]> files =
+                Map.of(
+                        ".metadata.yml",
+                        bytes(yaml),
+                        "DEV/a_1",
+                        bytes("x"),
+                        "DEV/new",
+                        bytes("x"),
+                        "DEV/picture",
+                        new byte[] {(byte) 0x89, 'P', 'N', 'G', 0, 0, 0, 13, 1});
+        ArchiveReader.Contents contents = ArchiveReader.read(zip(files, UTF_8));
+        assertThat(contents.entries())
+                .extracting(
+                        Entry::group, Entry::dataId, Entry::type, entry -> entry.metadata().tags())
+                .containsExactly(tuple("dev", "a:1", "yaml", Optional.of(List.of("eu", "shop"))));
+        assertThat(contents.remarks())
+                .extracting(FileRemark::name, FileRemark::reason)
+                .containsExactly(
+                        tuple(
+                                "DEV/missing",
+                                "it is listed in .metadata.yml, but the zip has no file for it"),
+                        tuple("DEV/picture", "it is no text in a known encoding; save it in UTF-8"),
+                        tuple("DEV/new", "it is not listed in .metadata.yml"));
+    }
+
+    /** Whatever is cut off or changed, no other content comes out, and nothing is lost unnamed. */
+    @Test
+    void noticesDamage() throws Exception {
+        byte[] whole = zip(Map.of("G/a", "some text", "G/b", "some text"));
+        for (int at = 0; at < whole.length; at++) {
+            byte[] cut = Arrays.copyOf(whole, at);
+            assertThatThrownBy(() -> ArchiveReader.read(cut)).hasMessageContaining("cut off");
+            byte[] changed = whole.clone();
+            changed[at] ^= (byte) 0xFF;
+            try {
+                ArchiveReader.Contents contents = ArchiveReader.read(changed);
+                assertThat(contents.entries()).allMatch(entry -> entry.text().equals("some text"));
+                assertThat(contents.entries().size() + contents.remarks().size()).isEqualTo(2);
+            } catch (FaultException refused) {
+                assertThat(refused.fault())
+                        .isInstanceOfAny(Fault.Invalid.class, Fault.TooLarge.class);
+            }
+        }
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(UTF_8);
+    }
+
+    private static byte[] zip(Map<String, byte[]> files, Charset names) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-            for (Map.Entry<String, String> file : files.entrySet()) {
+        try (ZipOutputStream zip = new ZipOutputStream(bytes, names)) {
+            for (Map.Entry<String, byte[]> file : files.entrySet()) {
                 zip.putNextEntry(new ZipEntry(file.getKey()));
-                zip.write(file.getValue().getBytes(UTF_8));
+                zip.write(file.getValue());
             }
         }
         return bytes.toByteArray();
+    }
+
+    private static byte[] zip(Map<String, String> files) throws IOException {
+        Map<String, byte[]> encoded = new LinkedHashMap<>();
+        files.forEach((name, text) -> encoded.put(name, bytes(text)));
+        return zip(encoded, UTF_8);
     }
 
     private static Configuration config(

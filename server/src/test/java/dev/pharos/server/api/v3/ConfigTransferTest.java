@@ -17,10 +17,13 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Moves configurations between namespaces through archives, with each policy for conflicts. */
 final class ConfigTransferTest {
@@ -78,6 +81,89 @@ final class ConfigTransferTest {
         assertThat(upload(API + "/import?policy=FORCE", archive))
                 .contains("policy: FORCE (expected: ABORT, SKIP or OVERWRITE)");
         assertThat(upload(API + "/import?namespaceId=other", archive)).contains("\"code\":22001");
+    }
+
+    @Test
+    void exportThenImportKeepsAllMetadataAndNamesGrayReleases() throws Exception {
+        publish(
+                API
+                        + "?groupName=M&dataId=cipher-m&content=x&type=toml&appName=shop"
+                        + "&desc=d&use=u&effect=e&schema=s&encryptedDataKey=k&configTags=eu,+shop");
+        publish(API + "?groupName=M&dataId=cipher-m&content=gray&tag=blue");
+        publish(API + "?groupName=M&dataId=only&content=gray&tag=red");
+        HttpResponse<byte[]> archive = call("GET", API + "/export?groupName=M");
+        assertThat(archive.headers().firstValue("Gray-Releases-Left-Out")).contains("2");
+        assertThat(new String(archive.body(), UTF_8))
+                .contains("M/cipher-m (tag_blue)", "M/only (tag_red)");
+
+        assertThat(upload(API + "/import?namespaceId=n", archive.body())).contains("\"success\"");
+        String[] all = {
+            "\"type\":\"toml\"",
+            "\"appName\":\"shop\"",
+            "\"desc\":\"d\"",
+            "\"use\":\"u\"",
+            "\"effect\":\"e\"",
+            "\"schema\":\"s\"",
+            "\"configTags\":\"eu,shop\""
+        };
+        String details = "/nacos/v1/cs/configs?show=all&tenant=n&group=M&dataId=cipher-m";
+        assertThat(text(details)).contains(all).contains("\"encryptedDataKey\":\"k\"");
+
+        upload(API + "/import?namespaceId=n&policy=OVERWRITE", zip("M/cipher-m"));
+        assertThat(text(details))
+                .contains(all)
+                .contains("\"content\":\"zipped\"", "\"encryptedDataKey\":\"\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                API + "/import?namespaceId=n",
+                "/nacos/v1/cs/configs?import=true&namespace=n"
+            })
+    void namesEachFileThatWasNotStored(String path) throws Exception {
+        assertThat(upload(path + "&policy=SKIP", zip("G/a", "G/b", "G/a copy", "notes")))
+                .doesNotContainIgnoringCase("success")
+                .contains(
+                        "1 stored, 3 not stored",
+                        "{\"dataId\":\"b\",\"group\":\"G\",\"reason\":\"it exists already\"}",
+                        "{\"dataId\":\"a copy\",\"group\":\"G\",\"reason\":\"dataId: a copy"
+                                + " (expected:",
+                        "{\"itemName\":\"notes\",\"reason\":\"its name is not GROUP/DATA_ID\"}");
+    }
+
+    @Test
+    void cloneNamesWhatItLeavesOut() throws Exception {
+        publish(API + "?groupName=G&dataId=a&content=gray&tag=blue");
+        String selection =
+                "[{\"configId\":1},{\"configId\":99},"
+                        + "{\"configId\":2,\"targetDataId\":\"c\"},{\"configId\":3}]";
+        HttpRequest request =
+                HttpRequest.newBuilder(uri(API + "/clone?namespaceId=n"))
+                        .header("Content-Type", "application/json")
+                        .POST(BodyPublishers.ofString(selection))
+                        .build();
+        assertThat(http.send(request, BodyHandlers.ofString()).body())
+                .contains(
+                        "1 stored, 3 not stored",
+                        "no configuration has this id",
+                        "another one has the same name",
+                        "its gray release tag_blue was left out");
+    }
+
+    private static byte[] zip(String... names) throws Exception {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            for (String name : names) {
+                zip.putNextEntry(new ZipEntry(name));
+                zip.write("zipped".getBytes(UTF_8));
+            }
+        }
+        return bytes.toByteArray();
+    }
+
+    private String text(String path) throws Exception {
+        return new String(call("GET", path).body(), UTF_8);
     }
 
     private String content(String dataId) throws Exception {

@@ -7,13 +7,13 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.text.CommaList;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.json.IpAddressParser;
 import dev.pharos.server.api.shared.PublishCondition;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.service.PublishRequest;
 import dev.pharos.server.spi.Caller;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -84,7 +84,7 @@ record ConfigParameters(HttpCall call) {
     }
 
     List<String> list(String name) {
-        return text(name).map(ConfigParameters::split).orElse(List.of());
+        return text(name).map(CommaList::parse).orElse(List.of());
     }
 
     String ip() {
@@ -119,7 +119,7 @@ record ConfigParameters(HttpCall call) {
     private ConfigMetadata metadata() {
         return new ConfigMetadata(
                 text("appName"),
-                text("config_tags").map(ConfigParameters::split),
+                text("config_tags").map(CommaList::parse),
                 text("desc"),
                 text("use"),
                 text("effect"),
@@ -133,13 +133,6 @@ record ConfigParameters(HttpCall call) {
                         .map(GrayRelease.AddressRule::new);
         return beta.or(
                 () -> text("tag").filter(text -> !text.isBlank()).map(GrayRelease.TagRule::new));
-    }
-
-    private static List<String> split(String list) {
-        return Arrays.stream(list.split(",", -1))
-                .filter(item -> !item.isBlank())
-                .distinct()
-                .toList();
     }
 
     static long number(String name, String value) {

@@ -6,8 +6,8 @@ import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.shared.ConfigTransfers;
 import dev.pharos.server.api.shared.ConfigTransfers.CloneNames;
-import dev.pharos.server.api.shared.ConfigTransfers.Outcome;
 import dev.pharos.server.api.shared.ConfigTransfers.Selected;
+import dev.pharos.server.api.shared.TransferOutcome;
 import dev.pharos.server.service.ConfigImportService.Progress;
 import dev.pharos.server.service.ConfigImportService.Target;
 import dev.pharos.server.service.ConfigSearch;
@@ -111,31 +111,33 @@ final class TransferRequests {
     }
 
     /** A refusal has status 200 too, and a code that consoles have a text for. */
-    private static HttpResponse response(String success, Outcome outcome) {
-        int code = outcome instanceof Outcome.Refused refused ? code(refused) : 200;
-        String message = outcome instanceof Outcome.Refused refused ? message(refused) : success;
+    private static HttpResponse response(String success, TransferOutcome outcome) {
+        int code = outcome.refusal().map(TransferRequests::code).orElse(200);
+        String message =
+                outcome.refusal()
+                        .map(TransferRequests::message)
+                        .orElseGet(() -> outcome.message(success));
         return ConfigResponses.json(
                 JsonWriter.object(
                         json ->
                                 json.number("code", code)
                                         .text("message", message)
-                                        .object(
-                                                "data",
-                                                data -> ConfigTransfers.members(data, outcome))));
+                                        .object("data", outcome::writeMembers)));
     }
 
-    private static int code(Outcome.Refused refused) {
+    private static int code(TransferOutcome.Refusal refused) {
         return switch (refused) {
             case NAMESPACE_UNKNOWN -> 100_001;
-            case NO_FILE, EMPTY -> 100_005;
+            case NO_FILE, NO_ZIP, EMPTY -> 100_005;
             case NOTHING_SELECTED -> 100_006;
         };
     }
 
-    private static String message(Outcome.Refused refused) {
+    private static String message(TransferOutcome.Refusal refused) {
         return switch (refused) {
             case NAMESPACE_UNKNOWN -> "the target namespace does not exist";
             case NO_FILE -> "the request has no file";
+            case NO_ZIP -> "the file is no zip";
             case EMPTY -> "no configuration was found";
             case NOTHING_SELECTED -> "no configuration is selected";
         };
