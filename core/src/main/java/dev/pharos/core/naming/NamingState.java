@@ -7,6 +7,7 @@ import dev.pharos.core.model.ServiceName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -210,6 +211,12 @@ public final class NamingState {
         return Optional.ofNullable(services.get(name))
                 .filter(service -> !service.removed)
                 .map(ServiceState::view);
+    }
+
+    /** Returns a copy of the overrides of a service. */
+    public Map<Instance.Address, InstanceOverride> overrides(ServiceName name) {
+        ServiceState service = services.get(name);
+        return service == null ? new TreeMap<>() : service.overrides.toMap();
     }
 
     /**

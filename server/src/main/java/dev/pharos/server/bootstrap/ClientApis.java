@@ -92,7 +92,8 @@ record ClientApis(
         ApiV3 apiV3 = apiV3(clientDirectory, health, connected);
         String consoleContext = info.settings().of(SettingKeys.CONSOLE_CONTEXT_PATH);
         ConsoleFiles files = new ConsoleFiles(errors);
-        ConsoleApi consoleApi = consoleApi(clientDirectory);
+        ConsoleApi consoleApi =
+                info.console().api(services, clientDirectory, transfers(), runtime.tasks());
         Router console =
                 Router.of(
                         List.of(
@@ -197,23 +198,6 @@ record ClientApis(
                         services.settings(),
                         LogLevels::set),
                 new NamingV1.Location(endpoints.context(), endpoints.http(), endpoints.httpPort()));
-    }
-
-    private ConsoleApi consoleApi(ClientDirectory clients) {
-        ConsoleSources console = info.console();
-        return new ConsoleApi(
-                new ConsoleApi.Services(
-                        services.catalog(),
-                        services.instances(),
-                        services.configs(),
-                        console.configCount(),
-                        info.view(),
-                        clients,
-                        info.findings(),
-                        console.changes(),
-                        services.accounts().accounts(),
-                        transfers(),
-                        runtime.tasks()));
     }
 
     private ApiV2 apiV2(ClientDirectory clients, NodeHealth health) {

@@ -1,28 +1,54 @@
 package dev.pharos.server.bootstrap;
 
+import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.PeerLiveness;
 import dev.pharos.core.model.RaftRole;
 import dev.pharos.server.api.console.ChangeStreams;
+import dev.pharos.server.api.console.ConsoleApi;
+import dev.pharos.server.api.console.ConsoleConfigRoutes;
+import dev.pharos.server.api.console.ConsoleServiceRoutes;
 import dev.pharos.server.api.console.PushHistory;
+import dev.pharos.server.api.console.WriteRefusals;
+import dev.pharos.server.api.shared.ConfigTransfers;
+import dev.pharos.server.bootstrap.storage.DurableLog;
+import dev.pharos.server.healthcheck.SocketProber;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.service.ConfigListService;
+import dev.pharos.server.service.InstanceCheckService;
+import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.StateMachines;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntSupplier;
+import java.util.concurrent.Executor;
 
 /** Numbers and events for the web console. */
-record ConsoleSources(IntSupplier configCount, PushHistory pushes, ChangeStreams changes) {
+record ConsoleSources(
+        ConfigStateMachine configs,
+        Watched watched,
+        InstanceCheckService checks,
+        PushHistory pushes,
+        ChangeStreams changes) {
     /** Parts of the node whose changes consoles see. */
     record Watched(
-            ClusterView cluster, Findings findings, PushDispatcher dispatcher, PushMeter pushes) {}
+            ClusterView cluster,
+            DurableLog log,
+            Findings findings,
+            PushDispatcher dispatcher,
+            PushMeter pushes) {
+        WriteRefusals refusals() {
+            return new WriteRefusals(
+                    log.refusal().get(), cluster.now().refusal(), log.accounts().isPresent());
+        }
+    }
 
     /** Changeable part of a node's status that consoles show. */
     private record NodeState(
@@ -43,12 +69,17 @@ record ConsoleSources(IntSupplier configCount, PushHistory pushes, ChangeStreams
     }
 
     private record ClusterState(
-            List<NodeState> nodes, boolean isWritable, List<Findings.Finding> findings) {}
+            List<NodeState> nodes, List<String> refused, List<Findings.Finding> findings) {}
 
-    static ConsoleSources of(NodeRuntime runtime, ConfigStateMachine configs, Watched watched) {
+    static ConsoleSources of(
+            NodeRuntime runtime, StateMachines state, AllowedNetworks allowed, Watched watched) {
+        ConfigStateMachine configs = state.configs();
         PushMeter meter = watched.pushes();
         return new ConsoleSources(
-                () -> configs.configs().size(),
+                configs,
+                watched,
+                new InstanceCheckService(
+                        state.naming(), new SocketProber(runtime, allowed), allowed),
                 new PushHistory(
                         runtime,
                         () -> new PushHistory.Totals(meter.arrived(), meter.missing().sum())),
@@ -60,11 +91,38 @@ record ConsoleSources(IntSupplier configCount, PushHistory pushes, ChangeStreams
                                 "cluster", () -> state(watched))));
     }
 
+    /** Creates the API of the console. {@code tasks} runs what may block. */
+    ConsoleApi api(
+            NodeServices services,
+            ClientDirectory clients,
+            ConfigTransfers transfers,
+            Executor tasks) {
+        AccountServices accounts = services.accounts();
+        ConfigListService lists =
+                new ConfigListService(services.configs(), configs, accounts.access());
+        return new ConsoleApi(
+                new ConsoleApi.Services(
+                        services.catalog(),
+                        services.instances(),
+                        new ConsoleConfigRoutes(services.configs(), lists, clients, transfers),
+                        new ConsoleServiceRoutes(services.catalog(), services.instances(), checks),
+                        () -> configs.configs().size(),
+                        watched.cluster(),
+                        watched::refusals,
+                        clients,
+                        watched.findings(),
+                        changes,
+                        accounts.accounts(),
+                        accounts.audit(),
+                        transfers,
+                        tasks));
+    }
+
     private static ClusterState state(Watched watched) {
         ClusterView.Cluster cluster = watched.cluster().now();
         return new ClusterState(
                 cluster.nodes().stream().map(NodeState::of).toList(),
-                cluster.refusal().isEmpty(),
+                watched.refusals().changes(),
                 watched.findings().now());
     }
 }

@@ -118,7 +118,7 @@ public final class NodeAssembly implements AutoCloseable {
                                 .map(ClusterRuntime::upgrade)
                                 .orElse(UpgradeStatus.COMPLETE));
         log.accounts().ifPresent(nacosAccounts -> syncAccounts(nacosAccounts, services));
-        NodeInfo info = nodeInfo(log, configs, dispatcher);
+        NodeInfo info = nodeInfo(log, stateMachines, dispatcher);
 
         // Client APIs. Sockets are open from here on.
         EventLoops loops = EventLoops.standard();
@@ -340,7 +340,7 @@ public final class NodeAssembly implements AutoCloseable {
     }
 
     private NodeInfo nodeInfo(
-            DurableLog log, ConfigStateMachine configs, PushDispatcher dispatcher) {
+            DurableLog log, StateMachines stateMachines, PushDispatcher dispatcher) {
         NodeAddress address = new NodeAddress(endpoints.host(), endpoints.httpPort());
         StandaloneCluster standaloneCluster =
                 new StandaloneCluster(address, endpoints.grpcPort(), log.status());
@@ -350,9 +350,10 @@ public final class NodeAssembly implements AutoCloseable {
         ConsoleSources console =
                 ConsoleSources.of(
                         runtime,
-                        configs,
+                        stateMachines,
+                        componentSettings.allowedNetworks(),
                         new ConsoleSources.Watched(
-                                view, components.findings(), dispatcher, meters.push()));
+                                view, log, components.findings(), dispatcher, meters.push()));
         return new NodeInfo(
                 endpoints,
                 settings,

@@ -204,6 +204,24 @@ public final class ServiceCatalogService {
                                 + reason));
     }
 
+    /** Returns the overrides of the addresses of a service. */
+    public CompletionStage<Map<Instance.Address, InstanceOverride>> overrides(
+            Caller caller, ServiceName service) {
+        writer.access().requireRead(caller, service);
+        return stateMachine.overrides(service);
+    }
+
+    /** Removes the override of an address, so that what its client has registered applies again. */
+    public CompletionStage<Void> resetOverride(
+            Caller caller, ServiceName service, Instance.Address target) {
+        writer.access().requireWrite(caller, service);
+        return appendIfExists(
+                caller,
+                service,
+                new PersistentCommand.OverrideInstances(
+                        service, List.of(target), InstanceOverride.NONE));
+    }
+
     /** Removes overrides of addresses that have had no instance for a long time. */
     public CompletionStage<Void> removeUnusedOverrides(InstanceOverride.Retention retention) {
         // The next call retries those that are refused.

@@ -78,6 +78,7 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
     private final PushDispatcher dispatcher;
     private final Executor loop;
     private final ServiceViews views = new ServiceViews(this::refMillis);
+    private final UnhealthySince unhealthySince = new UnhealthySince();
     private volatile long bytes;
     private volatile NamingSettings namingSettings = NamingSettings.INITIAL;
 
@@ -226,7 +227,28 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
 
     /** Applies a committed command. */
     public CompletionStage<NamingOutcome> committed(PersistentCommand command) {
-        return queue.deliver(() -> state.apply(command));
+        return queue.deliver(
+                () -> {
+                    NamingOutcome outcome = state.apply(command);
+                    // Commands that are read from the log at a start did not happen now.
+                    if (announcing && outcome.equals(NamingOutcome.DONE)) {
+                        unhealthySince.record(command, runtime.millis());
+                    }
+                    return outcome;
+                });
+    }
+
+    /**
+     * Returns when a persistent instance was found dead, if this node has seen it. Unit:
+     * milliseconds.
+     */
+    public Optional<Long> unhealthySince(ServiceName service, Instance.Address address) {
+        return unhealthySince.find(service, address);
+    }
+
+    /** Returns the overrides of the addresses of a service. */
+    public CompletionStage<Map<Instance.Address, InstanceOverride>> overrides(ServiceName service) {
+        return queue.post(() -> state.overrides(service));
     }
 
     /** Applies all commands that {@code commits} passes in as one batch. */
@@ -325,6 +347,7 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
         return queue.deliver(
                 () -> {
                     state.restore(snapshot);
+                    unhealthySince.clear();
                     return NamingOutcome.DONE;
                 });
     }

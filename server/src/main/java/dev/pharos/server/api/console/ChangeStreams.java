@@ -54,10 +54,14 @@ public final class ChangeStreams implements AutoCloseable {
 
     /** Answers with a stream. */
     CompletionStage<HttpResponse> open() {
-        return completedStage(
-                HttpResponse.of("text/event-stream", stream())
-                        .withHeader("Cache-Control", "no-store")
-                        .withHeader("X-Accel-Buffering", "no"));
+        return completedStage(response(stream()));
+    }
+
+    /** Returns the response for any events, which proxies are asked to pass on at once. */
+    static HttpResponse response(ChunkSource events) {
+        return HttpResponse.of("text/event-stream", events)
+                .withHeader("Cache-Control", "no-store")
+                .withHeader("X-Accel-Buffering", "no");
     }
 
     /** Opens a stream. */

@@ -39,7 +39,7 @@ final class ClientSearch {
     private static final Comparator<Program> ORDER =
             comparing((Program one) -> one.app().isEmpty())
                     .thenComparing(Program::app)
-                    .thenComparing(Program::ip);
+                    .thenComparing(one -> AddressOrder.key(one.ip()));
 
     private final ClientDirectory clients;
     private final InstanceService instances;

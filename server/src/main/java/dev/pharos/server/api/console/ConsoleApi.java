@@ -4,10 +4,6 @@ import static dev.pharos.server.api.http.Route.prompt;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import dev.pharos.core.access.AuditEntry;
-import dev.pharos.core.config.ConfigView;
-import dev.pharos.core.config.GrayRelease;
-import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.http.ErrorResponder;
@@ -21,28 +17,26 @@ import dev.pharos.server.api.shared.RequestFields;
 import dev.pharos.server.api.shared.ResultErrors;
 import dev.pharos.server.api.shared.Results;
 import dev.pharos.server.service.AccountService;
+import dev.pharos.server.service.AuditService;
 import dev.pharos.server.service.ConfigImportService.Target;
-import dev.pharos.server.service.ConfigService;
 import dev.pharos.server.service.InstanceService;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.service.ServiceCatalogService;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.ClientDirectory;
-import dev.pharos.server.spi.ClientDirectory.ListeningClient;
-import dev.pharos.server.spi.ClientDirectory.NodeLoad;
 import dev.pharos.server.spi.ClientDirectory.PushReport;
 import dev.pharos.server.spi.ClientDirectory.PushSample;
 import dev.pharos.server.spi.ClusterView;
-import dev.pharos.server.spi.EncodedValue;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.Subscriber;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,23 +51,21 @@ public final class ConsoleApi {
     public record Services(
             ServiceCatalogService catalog,
             InstanceService instances,
-            ConfigService configs,
+            ConsoleConfigRoutes configs,
+            ConsoleServiceRoutes services,
             IntSupplier configCount,
             ClusterView cluster,
+            Supplier<WriteRefusals> refusals,
             ClientDirectory clients,
             Findings findings,
             ChangeStreams changes,
             AccountService accounts,
+            AuditService audit,
             ConfigTransfers transfers,
             Executor tasks) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleApi.class);
     private static final ErrorResponder ERRORS = new ResultErrors();
-
-    private static final Comparator<ListeningClient> BY_PROGRAM =
-            Comparator.comparing((ListeningClient one) -> one.client().app())
-                    .thenComparing(one -> one.client().ip())
-                    .thenComparing(one -> one.client().id());
 
     private final Services services;
 
@@ -98,31 +90,32 @@ public final class ConsoleApi {
                                         new ClientSearch(services.clients(), services.instances())
                                                 ::find)
                                 .taking("search, pageNo, pageSize"),
-                        prompt("GET", base + "/config/gray", this::grayReleases)
-                                .taking("dataId*, groupName*, namespaceId"),
-                        prompt("GET", base + "/config/listeners", this::listeners)
-                                .taking("dataId*, groupName*, namespaceId, pageNo, pageSize"),
                         prompt("POST", base + "/config/import", this::importArchive)
                                 .taking("multipart file*, namespaceId, policy"),
                         prompt("GET", base + "/rights", this::rights),
-                        prompt("GET", base + "/audit", this::audit).taking("pageNo, pageSize"));
-        return new Section(base, routes, ERRORS);
+                        Route.blocking("GET", base + "/audit", this::audit)
+                                .taking("user, text, subject, pageNo, pageSize"));
+        return new Section(
+                base,
+                Stream.of(
+                                routes,
+                                services.configs().routes(base + "/config"),
+                                services.services().routes(base))
+                        .flatMap(List::stream)
+                        .toList(),
+                ERRORS);
     }
 
     private CompletionStage<HttpResponse> overview() {
         ClientDirectory clients = services.clients();
-        return clients.loads()
+        return clients.programs("")
                 .thenCombine(
                         clients.pushes(),
-                        (loads, pushes) ->
+                        (programs, pushes) ->
                                 Results.object(
                                         json -> {
                                             writeCounts(json);
-                                            json.number(
-                                                    "clients",
-                                                    loads.stream()
-                                                            .mapToInt(NodeLoad::clients)
-                                                            .sum());
+                                            json.number("clients", programs.size());
                                             Results.items(
                                                     json,
                                                     "pushes",
@@ -174,7 +167,7 @@ public final class ConsoleApi {
                 .number("missing", sample.missing());
     }
 
-    private static void writeClient(JsonWriter json, Subscriber client) {
+    static void writeClient(JsonWriter json, Subscriber client) {
         json.text("ip", client.ip())
                 .number("port", client.port())
                 .text("app", client.app())
@@ -191,6 +184,7 @@ public final class ConsoleApi {
                             return Results.object(
                                     json -> {
                                         nodes.write(json, services.cluster().now());
+                                        services.refusals().get().write(json);
                                         Results.items(
                                                 json,
                                                 "findings",
@@ -227,12 +221,17 @@ public final class ConsoleApi {
     /** Returns the audit trail, newest entry first. */
     private CompletionStage<HttpResponse> audit(HttpCall call) {
         RequestFields fields = new RequestFields(call);
-        List<AuditEntry> trail = services.accounts().audit(fields.caller()).reversed();
+        var filter =
+                new AuditService.Filter(
+                        fields.text("user", ""),
+                        fields.text("text", ""),
+                        fields.text("subject", ""));
+        List<AuditService.Change> trail = services.audit().changes(fields.caller(), filter);
         return completedStage(
                 Results.page(
                         Page.of(trail, fields.page()),
                         (json, entry) ->
-                                json.text("number", Long.toString(entry.number()))
+                                json.text("number", entry.id())
                                         .number("at", entry.atMillis())
                                         .text("user", entry.author().user())
                                         .text("ip", entry.author().ip())
@@ -259,7 +258,7 @@ public final class ConsoleApi {
                             importing.release();
                             stream.finish(result);
                         });
-        return completedStage(HttpResponse.of("text/event-stream", stream));
+        return completedStage(ChangeStreams.response(stream));
     }
 
     private String importArchive(HttpCall call, Caller caller, Target target, ImportStream stream) {
@@ -275,54 +274,5 @@ public final class ConsoleApi {
             response = ERRORS.response(call, e);
         }
         return new String(response.body(), UTF_8);
-    }
-
-    /** Returns the clients that listen to a configuration. */
-    private CompletionStage<HttpResponse> listeners(HttpCall call) {
-        RequestFields fields = new RequestFields(call);
-        Page.Request page = fields.page();
-        ConfigKey key = config(fields);
-        services.configs().find(fields.caller(), key); // checks the right to read it
-        return services.clients()
-                .listeningClients(key)
-                .thenApply(
-                        all ->
-                                Results.page(
-                                        Page.of(all.stream().sorted(BY_PROGRAM).toList(), page),
-                                        (json, one) -> {
-                                            writeClient(json, one.client());
-                                            json.text("md5", one.md5());
-                                        }));
-    }
-
-    private static ConfigKey config(RequestFields fields) {
-        return new ConfigKey(
-                fields.namespace(), fields.required("groupName"), fields.required("dataId"));
-    }
-
-    private CompletionStage<HttpResponse> grayReleases(HttpCall call) {
-        RequestFields fields = new RequestFields(call);
-        ConfigKey key = config(fields);
-        List<GrayRelease> releases =
-                services.configs()
-                        .find(fields.caller(), key)
-                        .map(EncodedValue::value)
-                        .map(ConfigView::grays)
-                        .orElse(List.of());
-        return completedStage(Results.list(releases, ConsoleApi::writeRelease));
-    }
-
-    private static void writeRelease(JsonWriter json, GrayRelease release) {
-        switch (release.rule()) {
-            case GrayRelease.AddressRule(String ips) ->
-                    json.text("kind", "address").text("rule", ips);
-            case GrayRelease.TagRule(String tag) -> json.text("kind", "tag").text("rule", tag);
-        }
-        json.text("name", release.rule().name())
-                .text("content", release.content().text())
-                .text("md5", release.content().md5())
-                .text("encryptedDataKey", release.content().encryptedKey())
-                .text("modifyUser", release.modified().author().user())
-                .number("modifyTime", release.modified().atMillis());
     }
 }

@@ -1,0 +1,23 @@
+package dev.pharos.server.api.console;
+
+/** Order of addresses by their numbers, in which 10.0.0.2 comes before 10.0.0.10. */
+final class AddressOrder {
+    private static final int DIGITS = 4;
+
+    private AddressOrder() {}
+
+    /** Returns a text that sorts in this order: the address with zeros before its numbers. */
+    static String key(String address) {
+        StringBuilder key = new StringBuilder();
+        int start = 0;
+        for (int i = 0; i <= address.length(); i++) {
+            if (i == address.length() || address.charAt(i) == '.' || address.charAt(i) == ':') {
+                key.repeat('0', Math.max(0, DIGITS - (i - start)))
+                        .append(address, start, i)
+                        .append('.');
+                start = i + 1;
+            }
+        }
+        return key.toString();
+    }
+}

@@ -1,0 +1,45 @@
+package dev.pharos.server.state;
+
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.PersistentCommand;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Times at which health checks found persistent instances dead. The log does not have them, so a
+ * node knows only those that it has seen happen. Thread: any.
+ */
+final class UnhealthySince {
+    private final Map<Subject, Long> times = new ConcurrentHashMap<>();
+
+    private record Subject(ServiceName service, String ip, int port) {
+        Subject(ServiceName service, Instance.Address address) {
+            this(service, address.ip(), address.port());
+        }
+    }
+
+    /** Follows a command that has been carried out. */
+    void record(PersistentCommand command, long nowMillis) {
+        if (command instanceof PersistentCommand.MarkHealth mark) {
+            times.compute(
+                    new Subject(mark.service(), mark.target()),
+                    (_, since) ->
+                            mark.healthy() ? null : Objects.requireNonNullElse(since, nowMillis));
+        } else if (command instanceof PersistentCommand.Persist persist) {
+            times.remove(new Subject(persist.service(), persist.instance().address()));
+        } else if (command instanceof PersistentCommand.Unpersist gone) {
+            times.remove(new Subject(gone.service(), gone.ip(), gone.port()));
+        }
+    }
+
+    void clear() {
+        times.clear();
+    }
+
+    Optional<Long> find(ServiceName service, Instance.Address address) {
+        return Optional.ofNullable(times.get(new Subject(service, address)));
+    }
+}
