@@ -150,7 +150,11 @@ record ClientApis(
                                 consoleApi.section(context),
                                 files.section(context),
                                 BackupV1.section(
-                                        services.backups(), runtime.tasks(), errors, context)),
+                                        services.backups(),
+                                        services.database(),
+                                        runtime.tasks(),
+                                        errors,
+                                        context)),
                         errors);
         return new Routers(main, console);
     }

@@ -7,6 +7,7 @@ import dev.pharos.server.bootstrap.folder.DataFolder;
 import dev.pharos.server.bootstrap.storage.DataFolderStorage;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
 import dev.pharos.server.bootstrap.storage.MysqlStorage;
+import dev.pharos.server.bootstrap.storage.PendingRestore;
 import dev.pharos.server.cluster.raft.RaftSettings;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.metrics.PeerMeter;
@@ -77,7 +78,12 @@ public record NodeComponents(
             LoadedSettings loaded, DataFolder folder, ConflictPolicy policy)
             throws IOException, SettingException {
         Optional<MysqlSettings> mysql = MysqlStorage.settings(loaded);
+        Optional<PendingRestore> restore = PendingRestore.read(folder.path());
         if (mysql.isEmpty()) {
+            if (restore.isPresent()) {
+                restore.get().complete();
+            }
+
             // Without this file, a later start with the database copies there what changes now.
             Files.deleteIfExists(folder.configCopy());
             return this;
@@ -91,6 +97,7 @@ public record NodeComponents(
                         folder.configCopy(),
                         folder.commonAccounts(),
                         policy,
+                        restore,
                         findings,
                         cluster.map(
                                 one ->

@@ -20,6 +20,7 @@ import dev.pharos.server.service.ServiceCatalogService;
 import dev.pharos.server.service.SubscriptionService;
 import dev.pharos.server.spi.BackupSource;
 import dev.pharos.server.spi.CommandLog;
+import dev.pharos.server.spi.DatabaseControl;
 import dev.pharos.server.spi.EphemeralCommandLog;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RaftControl;
@@ -45,6 +46,7 @@ record NodeServices(
         MemoryMonitor memory,
         BackupSource backups,
         RaftControl raft,
+        Optional<DatabaseControl> database,
         Supplier<CompletionStage<Void>> barrier,
         Supplier<CompletionStage<Void>> configBarrier,
         Supplier<Optional<Fault>> refusal,
@@ -58,7 +60,7 @@ record NodeServices(
             PushDispatcher dispatcher,
             MemoryMonitor memory,
             UpgradeStatus upgrade) {
-        CommandLog durable = logs.durable().commands();
+        CommandLog durable = logs.durable().services();
         CommandLog configs = logs.durable().configs();
         AccountServices accounts =
                 AccountServices.of(
@@ -109,6 +111,7 @@ record NodeServices(
                 memory,
                 logs.durable().backups(),
                 logs.durable().raft(),
+                logs.durable().database(),
                 durable::barrier,
                 configs::barrier,
                 logs.durable().refusal(),

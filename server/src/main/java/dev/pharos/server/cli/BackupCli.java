@@ -125,7 +125,7 @@ final class BackupCli implements Callable<Integer> {
             return OfflineNode.open(still);
         }
         try {
-            LoadedSettings loaded = new StartOptions().check().loaded();
+            LoadedSettings loaded = new StartOptions().withDatabase();
             if (loaded.database().isPresent()) {
                 return OfflineNode.open(still, folder, loaded, ConflictPolicy.STOP);
             }

@@ -1,10 +1,12 @@
 package dev.pharos.server.cli;
 
 import dev.pharos.server.bootstrap.folder.DataFolder;
+import dev.pharos.server.bootstrap.storage.PendingRestore;
 import dev.pharos.server.cluster.raft.InitialState;
 import dev.pharos.server.cluster.raft.NodeSnapshotSource;
 import dev.pharos.server.cluster.raft.storage.BackupFile;
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.storage.mysql.RestorePolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,10 +37,12 @@ public final class BackupRestorer {
      * Restores the backup as initial state of a new Raft group with this node as only member.
      *
      * @param force whether existing data is moved into a subfolder
+     * @param policy for a database that the node then starts with
      * @return that subfolder, if there was data
      * @throws IOException when the backup cannot be restored
      */
-    public static Optional<Path> restoreTo(DataFolder folder, Path backup, boolean force)
+    public static Optional<Path> restoreTo(
+            DataFolder folder, Path backup, boolean force, RestorePolicy policy)
             throws IOException {
         if (folder.hasData() && !force) {
             throw new IOException(
@@ -63,6 +67,7 @@ public final class BackupRestorer {
         Optional<Path> aside = moveAside(folder.path());
         Files.move(fresh.resolve(folder.log().getFileName()), folder.log());
         folder.setNodeId(id);
+        new PendingRestore(folder.path(), policy, backup.toAbsolutePath().toString()).write();
         FileUtils.delete(fresh);
         FileUtils.sync(folder.path());
         return aside;

@@ -28,6 +28,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             UserCli.class,
             AuditCli.class,
             ClusterCli.class,
+            DatabaseCli.class,
             SettingsCli.class,
             MigrateCli.class,
             BackupCli.class,

@@ -3,6 +3,7 @@ package dev.pharos.server.cli;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.bootstrap.StartCheck;
 import dev.pharos.server.bootstrap.folder.DataFolder;
+import dev.pharos.server.bootstrap.storage.PendingRestore;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.storage.mysql.ConflictException;
@@ -45,11 +46,10 @@ final class MigrateMergeCli implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, SettingException {
         ConflictPolicy policy = policy();
-        LoadedSettings loaded = options.check().loaded();
+        LoadedSettings loaded = options.withDatabase();
         StartCheck.database(loaded); // fails without one
-        try (DataFolder folder = DataFolder.open(options.data());
-                OfflineDataFolder still = OfflineDataFolder.of(folder, false);
-                OfflineNode _ = OfflineNode.open(still, folder, loaded, policy)) {
+        try (DataFolder folder = DataFolder.open(options.data())) {
+            merge(folder, loaded, policy);
             if (format.json()) {
                 format.print(json -> json.flag("merged", true));
             } else {
@@ -59,6 +59,23 @@ final class MigrateMergeCli implements Callable<Integer> {
         } catch (ConflictException e) {
             print(e);
             return CliMain.NEGATIVE;
+        }
+    }
+
+    /** A merge takes the place of a restore that the folder waits for. */
+    private static void merge(DataFolder folder, LoadedSettings loaded, ConflictPolicy policy)
+            throws IOException {
+        Optional<PendingRestore> restore = PendingRestore.read(folder.path());
+        if (restore.isPresent()) {
+            restore.get().complete();
+        }
+        try (OfflineDataFolder still = OfflineDataFolder.of(folder, false)) {
+            OfflineNode.open(still, folder, loaded, policy).close();
+        } catch (IOException e) {
+            if (restore.isPresent()) {
+                restore.get().write();
+            }
+            throw e;
         }
     }
 

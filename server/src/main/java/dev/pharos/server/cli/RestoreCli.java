@@ -1,7 +1,9 @@
 package dev.pharos.server.cli;
 
 import dev.pharos.server.bootstrap.folder.DataFolder;
+import dev.pharos.server.storage.mysql.RestorePolicy;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -16,7 +18,9 @@ import picocli.CommandLine.Parameters;
         description = {
             "Restore a backup into the data folder of a stopped node, or only check the file.",
             "A node that then starts on this folder forms a new cluster. If its settings name a"
-                    + " database, the start copies the configurations there."
+                + " database, the start writes the configurations there. A database that has others"
+                + " needs --force or --keep-database; the versions that --force replaces stay in"
+                + " its history."
         },
         footer = {
             "",
@@ -35,8 +39,15 @@ final class RestoreCli implements Callable<Integer> {
     @Option(names = "--verify", description = "Only check the file and print what it contains.")
     private boolean verify;
 
-    @Option(names = "--force", description = "Move existing data in the folder aside.")
+    @Option(
+            names = "--force",
+            description = "Move existing data in the folder aside, and replace that of a database.")
     private boolean force;
+
+    @Option(
+            names = "--keep-database",
+            description = "Leave the configurations in a database as they are.")
+    private boolean keepsDatabase;
 
     @Override
     public Integer call() throws IOException {
@@ -47,10 +58,27 @@ final class RestoreCli implements Callable<Integer> {
             return 0;
         }
         try (DataFolder folder = DataFolder.open(data.path())) {
-            Optional<Path> aside = BackupRestorer.restoreTo(folder, file, force);
+            boolean hadDatabase = Files.exists(folder.configCopy());
+            Optional<Path> aside = BackupRestorer.restoreTo(folder, file, force, policy());
             backupSummary.print(format, "restored into " + folder.path() + " from", file);
             aside.ifPresent(old -> format.err().println("the previous data is in " + old));
+            if (hadDatabase) {
+                format.err()
+                        .println(
+                                keepsDatabase
+                                        ? "the configurations in the database stay as they are"
+                                        : "the next start replaces the configurations and accounts"
+                                              + " in the database by those of the backup; to leave"
+                                              + " them, repeat this command with --keep-database");
+            }
         }
         return 0;
+    }
+
+    private RestorePolicy policy() {
+        if (keepsDatabase) {
+            return RestorePolicy.KEEP;
+        }
+        return force ? RestorePolicy.REPLACE : RestorePolicy.STOP;
     }
 }

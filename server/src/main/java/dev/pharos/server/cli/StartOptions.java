@@ -55,6 +55,24 @@ final class StartOptions {
         return StartCheck.run(flags(), home);
     }
 
+    /**
+     * Reads the settings for a command that needs the node's database. Unlike startup.sh, commands
+     * assume a standalone node, which ignores {@code db.url} without a platform.
+     */
+    LoadedSettings withDatabase() throws IOException, SettingException {
+        LoadedSettings loaded = check().loaded();
+        if (loaded.database().isPresent() || mode.isPresent()) {
+            return loaded;
+        }
+        List<String> flags = flags();
+        flags.addAll(List.of("-m", "cluster"));
+        try {
+            return StartCheck.run(flags, home).loaded();
+        } catch (SettingException _) {
+            return loaded; // there is no cluster
+        }
+    }
+
     private List<String> flags() {
         List<String> flags = new ArrayList<>();
         file.ifPresent(path -> flags.add("--conf=" + path));

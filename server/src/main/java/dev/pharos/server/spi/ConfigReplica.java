@@ -11,6 +11,9 @@ public interface ConfigReplica {
     /** Returns the state after all commands passed in so far. */
     CompletionStage<ConfigState.Snapshot> snapshot();
 
+    /** Returns the memory that the configurations take. Unit: bytes. */
+    long bytes();
+
     /** Replaces the state. Subscribers are notified of the differences. */
     CompletionStage<Long> restore(ConfigState.Snapshot snapshot);
 }

@@ -223,6 +223,7 @@ public final class ConfigStateMachine implements ConfigReplica {
     }
 
     /** Returns the memory used by everything but the history. */
+    @Override
     public long bytes() {
         return bytes;
     }

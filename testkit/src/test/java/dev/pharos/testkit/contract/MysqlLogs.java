@@ -95,6 +95,11 @@ final class MysqlLogs {
     /** State of a handler that only records commands. */
     private static final class NoState implements ConfigReplica {
         @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
         public CompletionStage<ConfigState.Snapshot> snapshot() {
             return CompletableFuture.completedStage(new ConfigState().snapshot());
         }

@@ -1,7 +1,10 @@
 package dev.pharos.testkit.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import dev.pharos.server.files.FileUtils;
 import dev.pharos.testkit.cluster.CliProcess;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeProcess;
@@ -133,6 +136,96 @@ final class StorageMoveTest {
             assertThat(merge(data, "--keep", "folder").status()).isZero();
             assertThat(server.rows("nacos", "SELECT content FROM config_info ORDER BY data_id"))
                     .containsExactly(List.of("3"), List.of("only here"));
+        }
+    }
+
+    @Test
+    void servesARestoredBackupOrSaysWhyNot() throws IOException {
+        String backup = folder.resolve("good backup").toString();
+        try (NodeProcess node =
+                NodeProcess.start(folder.resolve("restored"), "--conf", conf.toString())) {
+            Path data = node.folder().resolve("data");
+            try (Curl curl = new Curl(node.address())) {
+                publish(curl, "edited", "good");
+                publish(curl, "removed", "good");
+                succeed("backup", backup, "--data", data.toString());
+                publish(curl, "edited", "bad");
+                publish(curl, "added", "bad");
+                curl.ask(
+                        "POST", CONFIGS, "dataId", "edited", "group", "G", "content", "bad", "tag",
+                        "blue");
+                curl.ask("DELETE", CONFIGS, "dataId", "removed", "group", "G");
+            }
+            succeed("user", "add", "later", "--data", data.toString());
+            await().until(
+                            () ->
+                                    !server.rows(
+                                                    "nacos",
+                                                    "SELECT 1 FROM users WHERE username = 'later'")
+                                            .isEmpty());
+            node.stop();
+
+            FileUtils.delete(data);
+            succeed("restore", backup, "--data", data.toString());
+            assertThatThrownBy(node::restart)
+                    .hasMessageContaining(
+                            "`pharos restore '" + backup + "' --data " + data + " --force`");
+
+            succeed("restore", backup, "--data", data.toString(), "--force", "--keep-database");
+            node.restart();
+            assertThat(read(node, "edited")).isEqualTo("bad");
+            node.stop();
+
+            assertThat(succeed("restore", backup, "--data", data.toString(), "--force"))
+                    .contains("the next start replaces");
+            node.restart();
+            assertThat(List.of(read(node, "edited"), read(node, "removed"))).containsOnly("good");
+            assertThat(read(node, "added")).contains("not exist");
+            assertThat(server.rows("nacos", "SELECT id FROM config_info_gray")).isEmpty();
+            assertThat(
+                            server.rows(
+                                    "nacos",
+                                    "SELECT data_id FROM his_config_info WHERE content = 'bad' AND"
+                                            + " op_type <> 'I' ORDER BY 1"))
+                    .containsExactly(List.of("added"), List.of("edited"), List.of("edited"));
+            await().until(
+                            () ->
+                                    server.rows("nacos", "SELECT username FROM users")
+                                            .equals(List.of(List.of("nacos"))));
+
+            try (Curl curl = new Curl(node.address())) {
+                publish(curl, "edited", "after");
+            }
+            node.kill();
+            node.restart();
+            assertThat(read(node, "edited")).as("the restore is not repeated").isEqualTo("after");
+        }
+    }
+
+    /** Without a platform, only the mode of a cluster chooses the database. */
+    @Test
+    void mergesWithTheSettingsOfAClusterNode() throws IOException {
+        Path data = folder.resolve("member");
+        succeed("restore", FIRST_RELEASE.toString(), "--data", data.toString());
+        Path member =
+                Files.writeString(
+                        folder.resolve("member.properties"),
+                        NacosDatabase.properties(server)
+                                .replaceFirst(".*platform.*", "nacos.member.list=127.0.0.1:8848"));
+        assertThat(
+                        succeed(
+                                "migrate",
+                                "merge",
+                                "--conf",
+                                member.toString(),
+                                "--data",
+                                data.toString()))
+                .contains("the database has the configurations");
+    }
+
+    private static String read(NodeProcess node, String dataId) {
+        try (Curl curl = new Curl(node.address())) {
+            return curl.send("GET", CONFIGS, "dataId", dataId, "group", "G").body();
         }
     }
 

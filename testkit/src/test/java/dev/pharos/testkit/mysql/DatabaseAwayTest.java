@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigOutcome;
-import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.StageFailures;
@@ -44,10 +44,10 @@ final class DatabaseAwayTest {
 
     /** Copy in memory instead of a file. */
     private static final class MemoryCopy implements LocalCopy {
-        private volatile Optional<ConfigState.Snapshot> state = Optional.empty();
+        private volatile Optional<Saved> state = Optional.empty();
 
         @Override
-        public void save(ConfigState.Snapshot snapshot) {
+        public void save(Saved snapshot) {
             state = Optional.of(snapshot);
         }
 
@@ -57,8 +57,18 @@ final class DatabaseAwayTest {
         }
 
         @Override
-        public Optional<ConfigState.Snapshot> load() {
+        public Optional<Saved> load() {
             return state;
+        }
+
+        @Override
+        public Path setAside(List<ConfigView> views) {
+            throw new AssertionError("lost: " + views);
+        }
+
+        @Override
+        public String commandOptions() {
+            return "";
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.pharos.testkit.mysql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.Curl;
@@ -47,14 +48,16 @@ final class ExternalChangeScannerTest {
                                     assertThat(read(curl, "edited")).isEqualTo("by hand");
                                     assertThat(read(curl, "added")).isEqualTo("by a Nacos");
                                 });
-                assertThat(server.rows("nacos", "SELECT revision FROM pharos_change"))
-                        .as("three publishes, and one row for each change of others")
-                        .hasSize(5);
+                assertThat(server.rows("nacos", "SELECT op_type FROM his_config_info"))
+                        .as("history of the three publishes alone")
+                        .hasSize(3);
+                assertThat(SetAside.contents(node)).containsExactly(entry("g/edited", "ours"));
 
                 server.run(
                         "nacos",
                         """
                         DELETE FROM config_info WHERE data_id = 'removed';
+                        UPDATE config_info SET c_desc = 'described' WHERE data_id = 'kept';
                         INSERT INTO tenant_info (kp, tenant_id, tenant_name, gmt_create,
                             gmt_modified) VALUES ('1', 'dev', 'Dev', 1, 1)\
                         """);
@@ -65,7 +68,9 @@ final class ExternalChangeScannerTest {
                                     assertThat(curl.ask("GET", "/v1/console/namespaces"))
                                             .contains("\"dev\"");
                                 });
-                assertThat(read(curl, "kept")).isEqualTo("ours");
+                assertThat(curl.ask("GET", CONFIGS, "dataId", "kept", "group", "g", "show", "all"))
+                        .contains("\"ours\"", "\"described\"");
+                assertThat(SetAside.contents(node)).containsEntry("g/removed", "ours");
             }
         }
     }

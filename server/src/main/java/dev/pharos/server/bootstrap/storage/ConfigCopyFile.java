@@ -1,33 +1,44 @@
 package dev.pharos.server.bootstrap.storage;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.pharos.core.access.AccessView;
-import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.naming.NamingSettings;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.codec.StateSnapshotCodec;
+import dev.pharos.server.files.AtomicFile;
+import dev.pharos.server.files.ShellWords;
 import dev.pharos.server.spi.Snapshottable.StateSnapshot;
 import dev.pharos.server.storage.mysql.LocalCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** File with a copy of the configurations, in the format of snapshots. */
+/** File with a copy of the configurations, in the format of snapshots, and the files beside it. */
 record ConfigCopyFile(Path path) implements LocalCopy {
     private static final ChecksummedFile.Kind KIND =
             new ChecksummedFile.Kind("copy of configurations", 0x504841524f534346L, 1); // PHAROSCF
+    private static final String DATABASE_ID = "database-id";
 
     @Override
-    public void save(ConfigState.Snapshot state) throws IOException {
+    public void save(Saved copy) throws IOException {
         NamingState.Snapshot none = new NamingState.Snapshot(List.of(), NamingSettings.INITIAL);
         new ChecksummedFile(path, KIND)
                 .replace(
                         parts ->
                                 StateSnapshotCodec.write(
-                                        new StateSnapshot(state, none, AccessView.EMPTY), parts));
+                                        new StateSnapshot(copy.state(), none, AccessView.EMPTY),
+                                        parts));
+        // After the copy: a database that has a new id still accepts nodes that know the old one.
+        if (databaseId() != copy.databaseId()) {
+            AtomicFile.write(folder(), DATABASE_ID, Long.toString(copy.databaseId()));
+        }
     }
 
     @Override
@@ -36,7 +47,7 @@ record ConfigCopyFile(Path path) implements LocalCopy {
     }
 
     @Override
-    public Optional<ConfigState.Snapshot> load() throws IOException {
+    public Optional<Saved> load() throws IOException {
         if (!exists()) {
             return Optional.empty();
         }
@@ -46,6 +57,31 @@ record ConfigCopyFile(Path path) implements LocalCopy {
         } catch (CodecException e) {
             throw new IOException(path + ": " + e.getMessage(), e);
         }
-        return Optional.of(builder.snapshot().configs());
+        return Optional.of(new Saved(builder.snapshot().configs(), databaseId()));
+    }
+
+    @Override
+    public Path setAside(List<ConfigView> views) throws IOException {
+        return new SetAsideFolder(folder().resolve("set-aside")).add(views, Instant.now());
+    }
+
+    @Override
+    public String commandOptions() {
+        return " --data " + ShellWords.quoted(folder().toString());
+    }
+
+    private Path folder() {
+        return path.toAbsolutePath().resolveSibling("");
+    }
+
+    /** Format 2 has no such file. */
+    private long databaseId() throws IOException {
+        Path file = folder().resolve(DATABASE_ID);
+        String text = Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8).strip() : "";
+        try {
+            return Long.parseLong(text);
+        } catch (NumberFormatException _) {
+            return 0;
+        }
     }
 }

@@ -4,6 +4,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.server.spi.BackupSource;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
 import dev.pharos.server.spi.CommandLog;
+import dev.pharos.server.spi.DatabaseControl;
 import dev.pharos.server.spi.NacosAccounts;
 import dev.pharos.server.spi.RaftControl;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
  * @param commands log of all commands
  * @param configs log of configurations and namespaces alone, whose barrier waits for no other
  *     commands
+ * @param services log of all other commands, whose barrier does not wait for a database
  * @param raft control over this member of the Raft group
  * @param status status of this member in its Raft group, if it has one
  * @param refusal reason why the log refuses writes now, if it does
@@ -23,11 +25,13 @@ import java.util.function.Supplier;
 public record DurableLog(
         CommandLog commands,
         CommandLog configs,
+        CommandLog services,
         BackupSource backups,
         RaftControl raft,
         Supplier<Optional<RaftStatus>> status,
         Supplier<Optional<Fault>> refusal,
-        Optional<NacosAccounts> accounts) {
+        Optional<NacosAccounts> accounts,
+        Optional<DatabaseControl> database) {
     /** Log that orders all commands together. */
     public DurableLog(
             CommandLog commands,
@@ -35,6 +39,15 @@ public record DurableLog(
             RaftControl raft,
             Supplier<Optional<RaftStatus>> status,
             Supplier<Optional<Fault>> refusal) {
-        this(commands, commands, backups, raft, status, refusal, Optional.empty());
+        this(
+                commands,
+                commands,
+                commands,
+                backups,
+                raft,
+                status,
+                refusal,
+                Optional.empty(),
+                Optional.empty());
     }
 }

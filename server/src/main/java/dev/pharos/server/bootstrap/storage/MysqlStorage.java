@@ -1,5 +1,8 @@
 package dev.pharos.server.bootstrap.storage;
 
+import dev.pharos.core.access.AccessView;
+import dev.pharos.core.access.Permission;
+import dev.pharos.core.access.User;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
@@ -10,7 +13,9 @@ import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.Findings;
+import dev.pharos.server.spi.NacosAccounts;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.Snapshottable.StateSnapshot;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.StateMachines;
 import dev.pharos.server.state.StateSettings;
@@ -19,6 +24,7 @@ import dev.pharos.server.storage.mysql.ConflictPolicy;
 import dev.pharos.server.storage.mysql.MysqlHistoryStore;
 import dev.pharos.server.storage.mysql.MysqlLog;
 import dev.pharos.server.storage.mysql.MysqlSettings;
+import dev.pharos.server.storage.mysql.RestorePolicy;
 import dev.pharos.server.storage.mysql.RoutingCommandLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,6 +52,7 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
      * @param configCopy file with a copy of the configurations, for a start without the database
      * @param commonAccounts file with the accounts that the database has too
      * @param policy applies when the folder and the database have different configurations
+     * @param restore backup that the database has not got yet
      * @param findings receives what an operator should know about the database
      * @param hints messages about changes; absent if there are no other nodes
      */
@@ -56,6 +63,7 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
             Path configCopy,
             Path commonAccounts,
             ConflictPolicy policy,
+            Optional<PendingRestore> restore,
             Findings findings,
             Optional<ChangeHints> hints) {}
 
@@ -118,12 +126,15 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
             configs.close();
             throw e;
         }
+        NacosAccounts accounts = configs.accounts(new CommonAccountsFile(options.commonAccounts()));
         try {
             configs.awaitState();
-            configs.takeOver(
-                    configsOfFolder.snapshot().toCompletableFuture().join(),
-                    disk.historyStore()::load,
-                    options.policy());
+            StateSnapshot folder = ofFolder.snapshot().toCompletableFuture().join();
+            if (options.restore().isPresent()) {
+                restore(configs, accounts, folder, options.restore().get());
+            } else {
+                configs.takeOver(folder.configs(), disk.historyStore()::load, options.policy());
+            }
         } catch (IOException e) {
             configs.close();
             services.commands().close();
@@ -134,11 +145,54 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
         return new DurableLog(
                 all,
                 all.ofConfigs(),
+                services.commands(),
                 new MysqlBackup(runtime, all, state, historyStore),
                 services.raft(),
                 services.status(),
                 () -> configs.refusal().or(services.refusal()),
-                Optional.of(configs.accounts(new CommonAccountsFile(options.commonAccounts()))));
+                Optional.of(accounts),
+                Optional.of(configs.recovery()));
+    }
+
+    private void restore(
+            MysqlLog configs, NacosAccounts accounts, StateSnapshot backup, PendingRestore restore)
+            throws IOException {
+        configs.recovery()
+                .restore(
+                        backup.configs(),
+                        disk.historyStore()::load,
+                        restore.policy(),
+                        restore.remedy());
+        if (restore.policy() == RestorePolicy.REPLACE && !backup.access().users().isEmpty()) {
+            overrideAccounts(accounts);
+        }
+        restore.complete();
+        configs.keepCopy();
+    }
+
+    /**
+     * With the tables as the last common state, all differences count as changes of this cluster.
+     */
+    private static void overrideAccounts(NacosAccounts accounts) throws IOException {
+        try (NacosAccounts.Exchange tables =
+                accounts.open()
+                        .orElseThrow(
+                                () ->
+                                        new IOException(
+                                                "another node uses the accounts in the database"
+                                                        + " (expected: all nodes are stopped for a"
+                                                        + " restore)"))) {
+            AccessView common = AccessView.EMPTY;
+            for (NacosAccounts.Accounts found : tables.read().stream().toList()) {
+                for (User user : found.users()) {
+                    common = common.with(user);
+                }
+                for (Permission permission : found.permissions()) {
+                    common = common.with(permission);
+                }
+            }
+            accounts.rememberCommon(common);
+        }
     }
 
     private MysqlLog open(NodeRuntime runtime, StateMachines state) {

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 
 /** Tables of users, roles and permissions. */
 final class AccountTables implements NacosAccounts {
@@ -30,8 +31,15 @@ final class AccountTables implements NacosAccounts {
 
     private final Connector connector;
     private final CommonAccounts common;
+    private final BooleanSupplier isHeld;
 
-    AccountTables(Connector connector, CommonAccounts common) {
+    /**
+     * Creates the access.
+     *
+     * @param isHeld whether the node does not follow the database now
+     */
+    AccountTables(Connector connector, CommonAccounts common, BooleanSupplier isHeld) {
+        this.isHeld = isHeld;
         this.connector = connector;
         this.common = common;
     }
@@ -48,6 +56,9 @@ final class AccountTables implements NacosAccounts {
 
     @Override
     public Optional<Exchange> open() throws IOException {
+        if (isHeld.getAsBoolean()) {
+            throw new IOException("the database is not followed now");
+        }
         try {
             Session session = connector.open(() -> {});
             try {

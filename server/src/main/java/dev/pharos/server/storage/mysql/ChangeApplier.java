@@ -4,6 +4,8 @@ import dev.pharos.core.config.CommitStamp;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.server.spi.CommitHandler;
+import dev.pharos.server.spi.NodeRuntime;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -21,13 +23,24 @@ import org.slf4j.LoggerFactory;
 final class ChangeApplier {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
 
+    /** After a refused reload, the next one waits this many times as long as the reading took. */
+    private static final int RELOAD_PAUSE_FACTOR = 4;
+
     private final MysqlLog.Dependencies dependencies;
     private final ChangeLog changes;
     private final LostChangesReport lostChanges;
+    private final ReloadGuard guard;
+    private final NodeRuntime runtime;
     private final Semaphore room = new Semaphore(CommitHandler.APPLYING_MAX);
     private CompletableFuture<?> settled = CompletableFuture.completedFuture(null);
     private final AppliedChanges recent = new AppliedChanges();
-    private volatile boolean hasCopy;
+
+    /** Copy from the disk, until the database was read. */
+    private volatile Optional<ConfigState.Snapshot> copy = Optional.empty();
+
+    private volatile boolean servesCopy;
+    private Optional<ReloadRefusedException> refusedReload = Optional.empty();
+    private long nextReloadNanos;
     private volatile int loads;
     private Optional<Tables> tables = Optional.empty();
     private ChangeLog.Position applied = new ChangeLog.Position(-1, Optional.empty());
@@ -40,42 +53,66 @@ final class ChangeApplier {
     record Committed(ChangeLog.Change change, CompletableFuture<ConfigOutcome> reply) {}
 
     ChangeApplier(
-            MysqlLog.Dependencies dependencies, ChangeLog changes, LostChangesReport lostChanges) {
+            NodeRuntime runtime,
+            MysqlLog.Dependencies dependencies,
+            ChangeLog changes,
+            ReloadGuard guard) {
+        this.runtime = runtime;
         this.dependencies = dependencies;
         this.changes = changes;
-        this.lostChanges = lostChanges;
+        this.guard = guard;
+        this.lostChanges = new LostChangesReport(runtime, dependencies.findings());
+    }
+
+    /** Reads the copy on the disk, against which the database is compared. Order: first. */
+    void readCopy(LocalCopy file) {
+        try {
+            Optional<LocalCopy.Saved> saved = file.load();
+            copy = saved.map(LocalCopy.Saved::state);
+            saved.ifPresent(one -> guard.know(one.databaseId()));
+        } catch (IOException e) {
+            LOG.warn("the copy of the configurations cannot be read: {}", e.getMessage());
+        }
+    }
+
+    /** Serves the copy, unless the database was read meanwhile. Thread: any. */
+    synchronized void serveCopy() {
+        if (copy.isPresent()) {
+            dependencies.replica().restore(copy.get()).toCompletableFuture().join();
+            servesCopy = true;
+            LOG.warn(
+                    "{} configurations are served from this node's copy, which may be old",
+                    copy.get().views().size());
+        }
     }
 
     /** Continues on a new connection. */
-    void open(Session session, Tables now) throws SQLException {
-        tables = Optional.of(now);
-        if (applied.revision() < 0) {
+    void open(Session session, TableColumns columns) throws SQLException {
+        if (isCurrent()) {
+            tables = Optional.of(Tables.open(session, columns));
+            follow(session);
+        } else {
             load(session);
             session.rollback();
-        } else {
-            follow(session);
         }
+        guard.release();
     }
 
-    /** Restores a copy, unless the database was read meanwhile. Thread: any. */
-    synchronized boolean useCopy(ConfigState.Snapshot copy) {
-        if (applied.revision() >= 0) {
-            return false;
-        }
-        dependencies.replica().restore(copy).toCompletableFuture().join();
-        hasCopy = true;
-        return true;
+    /** Returns the tables as they were seen last. Order: after {@link #open}. */
+    Tables tables() {
+        return tables.orElseThrow();
     }
 
     /** Applies the changes of other nodes. */
     void follow(Session session) throws SQLException {
-        ChangeLog.Position now = changes.check(session, applied.revision());
-        if (isLost(session, now)) {
-            recent.lost(session, changes, applied.revision(), now.revision())
-                    .ifPresent(lostChanges::report);
+        ChangeLog.Observed now = changes.check(session, applied.revision());
+        boolean isLevel = now.position().equals(applied) && guard.isKnown(now.databaseId());
+        if (isLevel) {
+            guard.know(now.databaseId()); // the database may just have got its id
+        } else if (now.databaseId() != guard.knownId() || isLost(session, now.position())) {
             load(session);
-        } else if (now.revision() > applied.revision()) {
-            catchUp(session, now.revision());
+        } else {
+            catchUp(session, now.position().revision());
         }
         session.rollback(); // ends the snapshot of the transaction
     }
@@ -91,7 +128,11 @@ final class ChangeApplier {
         if (applied.operation().isEmpty() || applied.operation().equals(now.operation())) {
             return false;
         }
-        return now.operation().isPresent() || changes.oldest(session) <= applied.revision();
+        if (now.operation().isPresent()) {
+            return true;
+        }
+        long oldest = changes.oldest(session);
+        return oldest > 0 && oldest <= applied.revision(); // a dump empties the log for a moment
     }
 
     /** Applies all changes up to a revision that the transaction can see. */
@@ -100,10 +141,6 @@ final class ChangeApplier {
             changes.after(session, applied.revision(), this::applyNext);
         }
         if (revision != applied.revision()) {
-            LOG.info(
-                    "changes after revision {} are no longer in the log: all configurations are"
-                            + " read again",
-                    applied.revision());
             load(session);
         }
     }
@@ -164,19 +201,89 @@ final class ChangeApplier {
         return settled;
     }
 
+    /** Replaces the state by that of the tables. Fails: also if the guard refuses them. */
     private synchronized void load(Session session) throws SQLException {
+        long sinceNanos = runtime.nanos();
+        if (refusedReload.isPresent() && sinceNanos - nextReloadNanos < 0) {
+            throw refusedReload.get();
+        }
+        try {
+            replaceState(session);
+            refusedReload = Optional.empty();
+        } catch (ReloadRefusedException e) {
+            refusedReload = Optional.of(e);
+            nextReloadNanos =
+                    runtime.nanos() + RELOAD_PAUSE_FACTOR * (runtime.nanos() - sinceNanos);
+            throw e;
+        }
+    }
+
+    private synchronized void replaceState(Session session) throws SQLException {
         changes.repair(session);
         ChangeLog.Position end = changes.end(session);
-        ConfigState.Snapshot state = tables.orElseThrow().load(session, end.revision());
+        DatabaseIdentity identity = DatabaseIdentity.read(session);
+        Tables now = Tables.open(session, TableColumns.read(session));
+        ConfigState.Snapshot served = served();
+        ConfigState.Snapshot state;
+        try {
+            state = now.load(session, end.revision(), new ContentPool(served)::add);
+        } catch (ContentPool.FullException e) {
+            throw new ReloadRefusedException(
+                    String.valueOf(e.getMessage()), "start this node with a larger heap (JVM_XMX)");
+        }
+        Optional<AppliedChanges.Lost> lost =
+                guard.isKnown(identity.id()) && !identity.succeeds(guard.knownId())
+                        ? lost(session, served)
+                        : Optional.empty();
+        guard.admit(served, state, identity, lost.isPresent());
+        lost.ifPresent(lostChanges::report);
         dependencies.replica().restore(state).toCompletableFuture().join();
+        LOG.info(
+                "all configurations were read from the database: revision={} configurations={}",
+                end.revision(),
+                state.views().size());
+        tables = Optional.of(now);
         applied = end;
         recent.clear();
         loads++;
+        copy = Optional.empty();
+    }
+
+    /** Returns the changes that this node has served, and that the database no longer has. */
+    private Optional<AppliedChanges.Lost> lost(Session session, ConfigState.Snapshot served)
+            throws SQLException {
+        long revision = served.counters().revision();
+        ChangeLog.Position now = changes.check(session, revision).position();
+        return now.revision() < revision || isLost(session, now)
+                ? recent.lost(session, changes, revision, now.revision())
+                : Optional.empty();
+    }
+
+    /**
+     * Returns the state that this node serves, or would serve without the database. Thread: any.
+     */
+    ConfigState.Snapshot served() {
+        return copy.orElseGet(() -> dependencies.replica().snapshot().toCompletableFuture().join());
+    }
+
+    /**
+     * Returns whether this node has served the configurations of a database, now or before its
+     * start.
+     */
+    boolean hasFollowed() {
+        return isCurrent()
+                || copy.filter(one -> !one.views().isEmpty() || !one.namespaces().isEmpty())
+                        .isPresent();
+    }
+
+    /** Returns the id of the database that the state is from. Thread: any. */
+    synchronized long databaseId() {
+        return guard.knownId();
     }
 
     /** Returns whether the state is that of the database or of a copy. Thread: any. */
     boolean hasState() {
-        return hasCopy || isCurrent();
+        return servesCopy || isCurrent();
     }
 
     /** Returns whether the database was read. Thread: any. */

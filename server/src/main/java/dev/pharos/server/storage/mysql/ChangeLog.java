@@ -35,6 +35,9 @@ final class ChangeLog {
     /** Position in the log: the newest revision, and the operation that made it. */
     record Position(long revision, Optional<UUID> operation) {}
 
+    /** Position in the log of the database with this id. */
+    record Observed(long databaseId, Position position) {}
+
     /**
      * Locked end of the log.
      *
@@ -53,15 +56,15 @@ final class ChangeLog {
 
     /** Returns the position at the end of the log. */
     Position end(Session session) throws SQLException {
-        return position(session, "s.revision").getFirst();
+        return observe(session, "s.revision").position();
     }
 
     /**
      * Returns the newest revision with the operation of {@code revision}, which shows whether the
      * database still has the change that a node applied last.
      */
-    Position check(Session session, long revision) throws SQLException {
-        return position(session, Long.toString(revision)).getFirst();
+    Observed check(Session session, long revision) throws SQLException {
+        return observe(session, Long.toString(revision));
     }
 
     /** Returns the operations of all revisions from this one on that the log still has. */
@@ -80,13 +83,26 @@ final class ChangeLog {
                 .getFirst();
     }
 
-    private static List<Position> position(Session session, String revision) throws SQLException {
-        return session.query(
-                "SELECT s.revision, c.operation_id FROM pharos_state s LEFT JOIN pharos_change c"
-                        + " ON c.revision = "
-                        + revision
-                        + " WHERE s.id = 1",
-                row -> new Position(row.number(1), uuid(row.bytes(2))));
+    private static Observed observe(Session session, String revision) throws SQLException {
+        return stateRow(
+                session.query(
+                        "SELECT s.revision, c.operation_id, i.revision FROM pharos_state s LEFT"
+                                + " JOIN pharos_change c ON c.revision = "
+                                + revision
+                                + " LEFT JOIN pharos_state i ON i.id = "
+                                + DatabaseIdentity.ID_ROW
+                                + " WHERE s.id = 1",
+                        row ->
+                                new Observed(
+                                        row.number(3),
+                                        new Position(row.number(1), uuid(row.bytes(2))))));
+    }
+
+    private static <T> T stateRow(List<T> found) throws SQLException {
+        if (found.isEmpty()) {
+            throw SqlFailures.incomplete("its table pharos_state is empty");
+        }
+        return found.getFirst();
     }
 
     /** Returns the revision of an operation, if it was committed. */
@@ -160,7 +176,7 @@ final class ChangeLog {
                         }));
         all.addAll(others);
         session.queryTogether(all);
-        return head.getFirst();
+        return stateRow(head);
     }
 
     /**

@@ -15,7 +15,7 @@ final class Connector {
      */
     private static final String SESSION =
             "SET SESSION sql_mode = 'STRICT_TRANS_TABLES,NO_ENGINE_SUBSTITUTION',"
-                    + " innodb_lock_wait_timeout = 2, wait_timeout = 5";
+                    + " innodb_lock_wait_timeout = 2, lock_wait_timeout = 2, wait_timeout = 5";
 
     private final List<DatabaseAddress> addresses;
     private volatile int current;

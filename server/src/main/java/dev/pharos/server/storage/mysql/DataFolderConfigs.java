@@ -109,8 +109,8 @@ record DataFolderConfigs(
                             + conflicts.size()
                             + ", for example "
                             + conflicts.getFirst().key()
-                            + " (expected: pharos migrate merge lists them, and merges them with"
-                            + " --keep)",
+                            + " (expected: pharos migrate merge, with the flags of this start,"
+                            + " lists them, and merges them with --keep)",
                     conflicts);
         }
         if (commands.size() > others) {
@@ -164,7 +164,13 @@ record DataFolderConfigs(
                         .map(ConfigView::grays)
                         .orElse(List.of());
         if (isFirst && folder.views().containsKey(key) && known.isEmpty()) {
-            folder.views().get(key).grays().forEach(gray -> commands.add(publish(key, gray)));
+            folder.views()
+                    .get(key)
+                    .grays()
+                    .forEach(
+                            gray ->
+                                    commands.add(
+                                            publish(key, gray, Optional.of(Expected.NOTHING))));
         }
         return conflict;
     }
@@ -193,7 +199,7 @@ record DataFolderConfigs(
         return commands;
     }
 
-    private static Capacity.Update update(Capacity capacity) {
+    static Capacity.Update update(Capacity capacity) {
         return new Capacity.Update(
                 Optional.of(capacity.quota()),
                 Optional.of(capacity.contentMax()),
@@ -212,7 +218,7 @@ record DataFolderConfigs(
                 formal.modified().atMillis());
     }
 
-    private static ConfigCommand publish(ConfigKey key, GrayRelease gray) {
+    static ConfigCommand publish(ConfigKey key, GrayRelease gray, Optional<Expected> expected) {
         ConfigMetadata metadata =
                 new ConfigMetadata(
                         Optional.of(gray.app()),
@@ -226,7 +232,7 @@ record DataFolderConfigs(
                 gray.content(),
                 metadata,
                 Optional.of(gray.rule()),
-                Optional.of(Expected.NOTHING),
+                expected,
                 gray.modified().author(),
                 gray.modified().atMillis());
     }

@@ -29,6 +29,15 @@ record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow
             session.rollback();
             return;
         }
+        write(session);
+        WriteBatch end = new WriteBatch();
+        changes.rememberCopiedHistory(end);
+        changes.advance(end, revision + 1);
+        end.commit(session);
+    }
+
+    /** Writes the rows, as a part of a transaction. */
+    void write(Session session) throws SQLException {
         HistoryTable table = new HistoryTable(TableColumns.read(session));
         PublicTenant tenants = new PublicTenant(false); // tables without history are not of 3.x
         List<HistoryRow> inOrder =
@@ -44,9 +53,5 @@ record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow
             }
             batch.send(session);
         }
-        WriteBatch end = new WriteBatch();
-        changes.rememberCopiedHistory(end);
-        changes.advance(end, revision + 1);
-        end.commit(session);
     }
 }

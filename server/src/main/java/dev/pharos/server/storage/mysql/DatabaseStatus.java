@@ -95,10 +95,15 @@ final class DatabaseStatus {
      * @param reason begins with its address
      */
     Fault fails(String reason) {
-        Fault fault = unavailable("the database " + reason);
+        return fails(reason, REMEDY);
+    }
+
+    /** As above, for a failure that does not end by itself. */
+    Fault fails(String reason, String remedy) {
+        Fault fault = new Fault.Unavailable("the database " + reason, remedy);
         Optional<Fault> before = refusal.getAndSet(Optional.of(fault));
         if (!before.equals(Optional.of(fault))) {
-            LOG.warn("{}; {}", reason, REMEDY);
+            LOG.warn("{}; {}", reason, remedy);
         }
         return fault;
     }

@@ -45,28 +45,71 @@ final class FormalTable {
         }
     }
 
+    /**
+     * A row without its content.
+     *
+     * @param length of the content in bytes; negative if it was not asked for
+     */
+    record Summary(Stored stored, String md5, long length) {}
+
     FormalTable(TableColumns columns, PublicTenant tenants) {
         this.columns = columns;
         this.tenants = tenants;
-        this.select =
-                "SELECT id, data_id, group_id, tenant_id, content, type, "
-                        + columns.orElse(NAME, "encrypted_data_key", "''")
-                        + ", app_name, c_desc, c_use, effect, c_schema, src_user, src_ip,"
-                        + " UNIX_TIMESTAMP(gmt_create), UNIX_TIMESTAMP(gmt_modified) FROM "
-                        + NAME;
+        this.select = select("content", "");
+    }
+
+    private String select(String content, String more) {
+        return "SELECT id, data_id, group_id, tenant_id, "
+                + content
+                + ", type, "
+                + columns.orElse(NAME, "encrypted_data_key", "''")
+                + ", app_name, c_desc, c_use, effect, c_schema, src_user, src_ip,"
+                + " UNIX_TIMESTAMP(gmt_create), UNIX_TIMESTAMP(gmt_modified)"
+                + more
+                + " FROM "
+                + NAME;
     }
 
     /** Passes on all rows; those without a group belong to no configuration and are left out. */
     void all(Session session, Consumer<Stored> consumer) throws SQLException {
+        Map<Long, List<String>> labels = labels(session);
+        session.each(
+                select + " WHERE group_id <> ''",
+                row -> consumer.accept(read(row, Optional.ofNullable(labels.get(row.number(1))))));
+    }
+
+    /**
+     * Passes on all rows as {@link #all} does, without their contents.
+     *
+     * @param computesMd5 whether the md5 is that of the content, instead of the column's
+     */
+    void summaries(
+            Session session, boolean computesMd5, boolean hasLength, Consumer<Summary> consumer)
+            throws SQLException {
+        Map<Long, List<String>> labels = labels(session);
+        String more =
+                (computesMd5 ? ", content" : ", md5") // MySQL 9.6 has no MD5()
+                        + (hasLength ? ", LENGTH(content)" : ", -1");
+        session.each(
+                select("''", more) + " WHERE group_id <> ''",
+                row ->
+                        consumer.accept(
+                                new Summary(
+                                        read(row, Optional.ofNullable(labels.get(row.number(1)))),
+                                        computesMd5
+                                                ? ConfigContent.of(row.text(17), "", "").md5()
+                                                : row.text(17),
+                                        row.number(18))));
+    }
+
+    private static Map<Long, List<String>> labels(Session session) throws SQLException {
         Map<Long, List<String>> labels = new HashMap<>();
         session.each(
                 "SELECT id, tag_name FROM " + LABELS + " ORDER BY nid",
                 row ->
                         labels.computeIfAbsent(row.number(1), _ -> new ArrayList<>())
                                 .add(row.text(2)));
-        session.each(
-                select + " WHERE group_id <> ''",
-                row -> consumer.accept(read(row, Optional.ofNullable(labels.get(row.number(1))))));
+        return labels;
     }
 
     /**

@@ -30,7 +30,6 @@ final class GroupWriter {
     private final ChangeApplier applier;
     private final ChangeLog changes;
     private final DatabaseStatus status;
-    private Optional<Tables> tables = Optional.empty();
 
     /** Commands taken from the queue whose outcome is not known yet. */
     private volatile List<Submission> taken = List.of();
@@ -55,8 +54,7 @@ final class GroupWriter {
      * Continues on a new connection. Commands that were sent on the broken one are looked up: the
      * lock waits until its transaction has ended. Returns those that were not committed.
      */
-    List<Submission> open(Session session, Tables now) throws SQLException {
-        tables = Optional.of(now);
+    List<Submission> open(Session session) throws SQLException {
         List<Submission> lost = new ArrayList<>();
         if (!taken.isEmpty()) {
             applier.catchUp(session, changes.lock(session).revision());
@@ -183,7 +181,7 @@ final class GroupWriter {
                 keys.add(key);
             }
         }
-        Tables.Transaction transaction = tables.orElseThrow().begin(session, changes, keys);
+        Tables.Transaction transaction = applier.tables().begin(session, changes, keys);
         ChangeLog.Head head = transaction.head();
         applier.catchUp(session, head.revision());
         status.rests(); // the time that this node takes now is no silence of the database
@@ -239,7 +237,7 @@ final class GroupWriter {
             throws SQLException {
         ConfigCommand command = committedForm(one.command(), nowMillis);
         Tables.Written written =
-                tables.orElseThrow().write(transaction, one.command().at(nowMillis), revision);
+                applier.tables().write(transaction, one.command().at(nowMillis), revision);
         if (!written.isRefused()) {
             changes.append(transaction.batch(), one.operation(), command, written);
         }

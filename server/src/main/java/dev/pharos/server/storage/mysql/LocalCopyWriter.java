@@ -24,8 +24,9 @@ final class LocalCopyWriter implements AutoCloseable {
     private final ChangeApplier applier;
     private volatile boolean hasStarted;
     private volatile boolean closed;
-    private long savedRevision = -1;
-    private int savedLoads;
+    private Version saved = new Version(DatabaseIdentity.NONE, 0, -1);
+
+    private record Version(long databaseId, int loads, long revision) {}
 
     LocalCopyWriter(
             NodeRuntime runtime,
@@ -42,34 +43,17 @@ final class LocalCopyWriter implements AutoCloseable {
         return file.isPresent() && file.get().exists();
     }
 
-    /** Serves the copy until the database was read. */
-    void restore() {
-        try {
-            Optional<ConfigState.Snapshot> copy =
-                    file.isPresent() ? file.get().load() : Optional.empty();
-            if (copy.isPresent() && applier.useCopy(copy.get())) {
-                LOG.warn(
-                        "the database is away: {} configurations are served from this node's copy,"
-                                + " which may be old",
-                        copy.get().views().size());
-            }
-        } catch (IOException e) {
-            LOG.warn("the copy of the configurations cannot be read: {}", e.getMessage());
-        }
-    }
-
-    /** Saves changes at regular intervals from now on. */
+    /** Saves now, and changes at regular intervals from then on. */
     void start() {
         hasStarted = true;
-        runtime.after(
-                INTERVAL,
-                runtime.tasks(),
-                () -> {
-                    if (!closed) {
-                        save();
-                        start();
-                    }
-                });
+        runtime.tasks().execute(this::saveRegularly);
+    }
+
+    private void saveRegularly() {
+        if (!closed) {
+            save();
+            runtime.after(INTERVAL, runtime.tasks(), this::saveRegularly);
+        }
     }
 
     private synchronized void save() {
@@ -77,12 +61,13 @@ final class LocalCopyWriter implements AutoCloseable {
             return;
         }
         try {
-            ConfigState.Snapshot state = replica.snapshot().toCompletableFuture().join();
             int loads = applier.loads();
-            if (state.counters().revision() != savedRevision || loads != savedLoads) {
-                file.get().save(state);
-                savedRevision = state.counters().revision();
-                savedLoads = loads;
+            long databaseId = applier.databaseId(); // before the state, which may be newer
+            ConfigState.Snapshot state = replica.snapshot().toCompletableFuture().join();
+            Version version = new Version(databaseId, loads, state.counters().revision());
+            if (!version.equals(saved)) {
+                file.get().save(new LocalCopy.Saved(state, databaseId));
+                saved = version;
             }
         } catch (CompletionException | IOException e) {
             LOG.warn("the configurations cannot be copied to this node's disk: {}", e.toString());

@@ -32,8 +32,9 @@ final class LostChangesReport {
                                 + " replica that was behind became the master, or an older dump was"
                                 + " restored)"
                                 + names,
-                        "publish again what is missing; this finding ends after a day, and stays in"
-                                + " the log"));
+                        "the versions that it replaced are in the folder set-aside of the data"
+                            + " folder, as zip files to import; this finding ends after a day, and"
+                            + " stays in the log"));
         runtime.after(SHOWN, runtime.tasks(), () -> findings.withdraw(NAME, lost.revisions()));
     }
 }

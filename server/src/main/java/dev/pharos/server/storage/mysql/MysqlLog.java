@@ -30,6 +30,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Log of commands for configurations and namespaces that a MySQL database orders. One thread writes
@@ -40,6 +42,7 @@ import java.util.stream.Collectors;
  * refused with its own reason.
  */
 public final class MysqlLog implements CatchUpStatus, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
     private static final Fault STOPPING =
             new Fault.Unavailable("this node is stopping", "try another one");
 
@@ -69,7 +72,9 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
     private final DatabaseStatus status;
     private final SubmissionQueue queue;
     private final ChangeLog changes;
+    private final ReloadGuard guard;
     private final ChangeApplier applier;
+    private final DatabaseRecovery recovery;
     private final GroupWriter writer;
     private final ExternalChangeScanner scanner;
     private final HistoryPurger purger;
@@ -108,13 +113,14 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         this.status = new DatabaseStatus(runtime);
         this.queue = new SubmissionQueue(settings.waitingMax(), settings.waitingBytesMax());
         this.changes = new ChangeLog(dependencies.codec());
-        this.applier =
-                new ChangeApplier(
-                        dependencies,
-                        changes,
-                        new LostChangesReport(runtime, dependencies.findings()));
+        this.guard = new ReloadGuard(dependencies.copy(), dependencies.findings());
+        this.applier = new ChangeApplier(runtime, dependencies, changes, guard);
+        this.recovery =
+                new DatabaseRecovery(
+                        new Connector(settings.databases()), changes, applier, guard, this);
         this.writer = new GroupWriter(applier, changes, status);
-        this.scanner = new ExternalChangeScanner(runtime, writable, this, dependencies, changes);
+        this.scanner =
+                new ExternalChangeScanner(runtime, writable, this, dependencies.replica(), changes);
         this.purger = new HistoryPurger(writable, changes);
         this.copy =
                 new LocalCopyWriter(runtime, dependencies.copy(), dependencies.replica(), applier);
@@ -167,9 +173,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         } catch (ExecutionException e) {
             throw new IOException(StageFailures.cause(e).getMessage(), e);
         }
-        if (!applier.isCurrent()) {
-            copy.restore();
-        }
+        applier.serveCopy();
         scanner.start();
     }
 
@@ -185,7 +189,12 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
 
     /** Returns the accounts in the tables of a Nacos. */
     public NacosAccounts accounts(CommonAccounts common) {
-        return new AccountTables(writable, common);
+        return new AccountTables(writable, common, guard::isHolding);
+    }
+
+    /** Returns the decisions about a database that has lost configurations. */
+    public DatabaseRecovery recovery() {
+        return recovery;
     }
 
     /** Returns why writes are refused now; absent if they are accepted. */
@@ -251,6 +260,11 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         copy.start();
     }
 
+    /** Keeps the copy on the disk from now on. Order: once, in place of {@link #takeOver}. */
+    public void keepCopy() {
+        copy.start();
+    }
+
     /** Waits a moment for commands in progress. */
     @Override
     public void close() {
@@ -295,8 +309,9 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
     }
 
     private void run() {
-        Map<String, String> reasons = new TreeMap<>(); // by address
+        Map<String, Exception> reasons = new TreeMap<>(); // by address
         int failures = 0; // in a row
+        dependencies.copy().ifPresent(applier::readCopy);
         while (!closed) {
             status.begins();
             try (Session session = connector.open(status::asks)) {
@@ -308,12 +323,16 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
                 }
                 write(session, queue.take()); // what was submitted before the end
             } catch (SQLException e) {
-                reasons.put(connector.place(), SqlFailures.message(e));
+                reasons.put(connector.place(), e);
             } catch (IOException e) {
                 if (opened.completeExceptionally(e)) {
                     break;
                 }
-                reasons.put(connector.place(), String.valueOf(e.getMessage()));
+                reasons.put(connector.place(), e);
+            } catch (RuntimeException e) { // no content of the tables may end the node
+                if (!(reasons.put(connector.place(), e) instanceof RuntimeException)) {
+                    LOG.error("the tables cannot be used", e);
+                }
             }
             connector.next();
             failures++;
@@ -333,41 +352,72 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         ended.complete(null);
     }
 
-    private Fault away(Map<String, String> reasons) {
+    private Fault away(Map<String, Exception> reasons) {
         String all =
                 reasons.entrySet().stream()
-                        .map(one -> one.getKey() + " takes no writes: " + one.getValue())
+                        .map(one -> one.getKey() + " takes no writes: " + message(one.getValue()))
                         .collect(Collectors.joining("; "));
-        Fault fault = status.fails(all);
+        Fault fault =
+                reasons.values().stream()
+                        .filter(ReloadRefusedException.class::isInstance)
+                        .findFirst()
+                        .map(
+                                refused ->
+                                        status.fails(
+                                                all, ((ReloadRefusedException) refused).remedy()))
+                        .orElseGet(() -> status.fails(all));
         refuse(fault);
         return fault;
     }
 
+    private static String message(Exception failure) {
+        return switch (failure) {
+            case SQLException e -> SqlFailures.message(e);
+            case IOException e -> String.valueOf(e.getMessage());
+            default -> "its tables cannot be used: " + failure;
+        };
+    }
+
     private void open(Session session) throws SQLException, IOException {
         TableColumns columns = TableColumns.read(session);
-        if (!columns.has("config_info") || !columns.has("his_config_info")) {
-            throw new IOException(
-                    "the database "
-                            + connector.place()
-                            + " has no table config_info (expected: the tables of Nacos, which"
-                            + " conf/mysql-schema.sql creates in an empty database)");
-        }
+        requireTables(session, columns);
         SchemaMigrations.create(session, columns);
-        Tables tables = Tables.open(session, columns);
         session.commit();
-        if (applier.isCurrent() && connector.hasOthers()) {
+        if (connector.hasOthers()
+                && (applier.isCurrent()
+                        || changes.end(session).revision()
+                                < applier.served().counters().revision())) {
             changes.probe(session); // a replica may be behind, and must not replace the state
             session.rollback();
         }
-        applier.open(session, tables);
+        applier.open(session, columns);
         if (connector.hasOthers()) {
             changes.probe(session);
             session.rollback();
         }
-        queue.putBack(writer.open(session, tables));
+        queue.putBack(writer.open(session));
         status.begins(); // reading the tables may have taken long
         write(session, List.of());
         opened.complete(null);
+    }
+
+    /**
+     * Only a node that has never followed a database refuses to start on missing tables, or creates
+     * ours. For any other node a dump may be in progress, whose statements would fail on tables
+     * that the node has made.
+     */
+    private void requireTables(Session session, TableColumns columns)
+            throws SQLException, IOException {
+        Optional<String> lack = columns.lack();
+        if (!applier.hasFollowed()) {
+            if (lack.isPresent()) {
+                throw new IOException("the database " + connector.place() + " " + lack.get());
+            }
+        } else if (lack.isPresent()) {
+            throw SqlFailures.incomplete("it " + lack.get());
+        } else if (!SchemaMigrations.hasRun(session, columns)) {
+            throw guard.holdReplaced(applier.served());
+        }
     }
 
     private void cycle(Session session) throws SQLException {
@@ -396,13 +446,17 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
             } else if (status.isStale()) {
                 changes.probe(session);
                 session.rollback();
+                if (guard.knownId() == DatabaseIdentity.NONE) {
+                    DatabaseIdentity.assign(session);
+                    applier.follow(session);
+                }
             } else {
                 return;
             }
             writable.follow(connector);
             status.works(connector.place());
         } catch (SQLException e) {
-            if (SqlFailures.isOfConnection(e)) {
+            if (SqlFailures.isOfConnection(e) || e instanceof ReloadRefusedException) {
                 throw e;
             }
             session.rollback();

@@ -64,13 +64,18 @@ final class SchemaMigrations {
         }
     }
 
+    /** Returns whether our tables are there, in any version. */
+    static boolean hasRun(Session session, TableColumns columns) throws SQLException {
+        return script(session, columns) > 0;
+    }
+
     /** Returns whether no script is missing. */
     static boolean isComplete(Session session, TableColumns columns) throws SQLException {
         return script(session, columns) >= SCRIPTS.size();
     }
 
     private static int script(Session session, TableColumns columns) throws SQLException {
-        return columns.has("pharos_state")
+        return columns.has("pharos_state") && columns.has("pharos_change")
                 ? session
                         .query(
                                 "SELECT script FROM pharos_state WHERE id = 1",

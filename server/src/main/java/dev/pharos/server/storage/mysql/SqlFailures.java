@@ -10,6 +10,7 @@ import javax.net.ssl.SSLException;
 final class SqlFailures {
     private static final int LOCK_WAIT = 1205;
     private static final int DEADLOCK = 1213;
+    private static final int NO_SUCH_TABLE = 1146;
 
     /** A row has changed since the snapshot of the transaction (MariaDB 11). */
     private static final int CHANGED = 1020;
@@ -21,6 +22,9 @@ final class SqlFailures {
     private static final Set<Integer> READ_ONLY = Set.of(OPTION_PREVENTS, 1792, 1836, 3100);
 
     private static final Set<Integer> DENIED = Set.of(1044, 1142, 1227, 1370);
+
+    /** A table, a column or the database is missing, or a table was replaced in the transaction. */
+    private static final Set<Integer> OF_SCHEMA = Set.of(NO_SUCH_TABLE, 1046, 1049, 1054, 1412);
 
     /** Lock held by others, read-only, disk full, table full, too many locks, being shut down. */
     private static final Set<Integer> OF_SERVER =
@@ -35,8 +39,7 @@ final class SqlFailures {
                     1206,
                     1053,
                     1927,
-                    1142,
-                    1146);
+                    1142);
 
     private SqlFailures() {}
 
@@ -54,6 +57,11 @@ final class SqlFailures {
     static SQLException readOnly() {
         return new SQLException(
                 "the server is running with --read-only (read_only = 1)", "HY000", OPTION_PREVENTS);
+    }
+
+    /** Returns the error of tables that are half made, as while a dump is loaded. */
+    static SQLException incomplete(String reason) {
+        return new SQLException(reason, "42S02", NO_SUCH_TABLE);
     }
 
     /** Returns whether the account lacks a right. */
@@ -88,7 +96,11 @@ final class SqlFailures {
      * is too long, or has a character that the column cannot hold.
      */
     static boolean isOfRow(SQLException e) {
-        return !isConflict(e) && !isOfConnection(e) && !OF_SERVER.contains(e.getErrorCode());
+        return !isConflict(e)
+                && !isOfConnection(e)
+                && !OF_SERVER.contains(e.getErrorCode())
+                && !OF_SCHEMA.contains(e.getErrorCode())
+                && !(e instanceof ReloadRefusedException);
     }
 
     /**

@@ -5,12 +5,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Tables and columns that a database has. They differ between versions of Nacos, and operators
  * often upgrade the server without the tables, so any mixture exists.
  */
 final class TableColumns {
+    private static final List<String> REQUIRED =
+            List.of("config_info", "his_config_info", "config_tags_relation", "tenant_info");
+
     private final Map<String, Map<String, Long>> tables = new HashMap<>();
 
     /** One column; {@code length}: the maximum number of characters. */
@@ -34,6 +38,19 @@ final class TableColumns {
                     .put(column.name(), column.length());
         }
         return all;
+    }
+
+    /** Returns why these are not the tables of a Nacos; empty if they are. */
+    Optional<String> lack() {
+        return REQUIRED.stream()
+                .filter(table -> !has(table))
+                .findFirst()
+                .map(
+                        table ->
+                                "has no table "
+                                        + table
+                                        + " (expected: the tables of Nacos, which"
+                                        + " conf/mysql-schema.sql creates in an empty database)");
     }
 
     boolean has(String table) {

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.UnaryOperator;
 
 /**
  * The tables of Nacos as a state of configurations.
@@ -86,19 +87,28 @@ final class Tables {
         return new Tables(columns, new PublicTenant(hasNamedPublic));
     }
 
+    FormalTable formal() {
+        return formal;
+    }
+
     HistoryTable history() {
         return history;
     }
 
-    /** Reads everything, as of the beginning of the transaction. */
-    Snapshot load(Session session, long revision) throws SQLException {
+    /**
+     * Reads everything, as of the beginning of the transaction.
+     *
+     * @param pool returns the equal configuration that is kept
+     */
+    Snapshot load(Session session, long revision, UnaryOperator<Configuration> pool)
+            throws SQLException {
         Map<ConfigKey, FormalTable.Stored> chosen = new HashMap<>();
         formal.all(
                 session,
                 row ->
                         chosen.merge(
                                 row.config().key(),
-                                row,
+                                new FormalTable.Stored(row.tenant(), pool.apply(row.config())),
                                 (one, other) ->
                                         FormalTable.PREFERENCE.compare(one, other) >= 0
                                                 ? one
@@ -129,16 +139,6 @@ final class Tables {
                 rows,
                 namespaces.all(session),
                 capacities.all(session));
-    }
-
-    /** Returns the valid rows of these configurations. */
-    Map<ConfigKey, Configuration> formal(Session session, Set<ConfigKey> keys) throws SQLException {
-        Map<ConfigKey, List<FormalTable.Stored>> rows = new HashMap<>();
-        session.queryTogether(List.of(formal.lock(keys, rows)));
-        session.rollback();
-        Map<ConfigKey, Configuration> found = new HashMap<>();
-        rows.forEach((key, each) -> found.put(key, each.getFirst().config()));
-        return found;
     }
 
     List<GrayTables.Stored> grays(Session session) throws SQLException {
@@ -205,6 +205,14 @@ final class Tables {
             case PurgeHistory _, TrimHistory _ -> // only in memory
                     done(revision, RowId.of(0), RowId.of(0), command);
         };
+    }
+
+    /** Adds a configuration that the tables lack, with its own times and without history. */
+    void insert(Transaction to, ConfigView view) throws SQLException {
+        view.formal().ifPresent(config -> formal.write(to.batch(), config, List.of()));
+        for (GrayRelease release : view.grays()) {
+            gray.write(to.session(), to.batch(), view.key(), release);
+        }
     }
 
     private static Written done(long revision, RowId id, RowId row, ConfigCommand command) {

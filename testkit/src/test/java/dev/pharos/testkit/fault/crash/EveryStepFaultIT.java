@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.pharos.server.bootstrap.folder.DataFolder;
 import dev.pharos.server.cli.BackupRestorer;
+import dev.pharos.server.storage.mysql.RestorePolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,7 +97,8 @@ final class EveryStepFaultIT {
     private Map<Integer, Integer> restoredValues(Path backup) throws Exception {
         Path folder = temp.resolve("restored");
         try (DataFolder data = DataFolder.open(folder)) {
-            BackupRestorer.restoreTo(data, backup.resolveSibling(RecordedProcess.FIRST), false);
+            BackupRestorer.restoreTo(
+                    data, backup.resolveSibling(RecordedProcess.FIRST), false, RestorePolicy.STOP);
         }
         try (DurableNodeRun durableNodeRun = new DurableNodeRun(folder)) {
             return durableNodeRun.values();
@@ -163,7 +165,11 @@ final class EveryStepFaultIT {
                 throw e;
             }
             try (DataFolder data = DataFolder.open(left)) {
-                BackupRestorer.restoreTo(data, backup.resolveSibling(RecordedProcess.FIRST), true);
+                BackupRestorer.restoreTo(
+                        data,
+                        backup.resolveSibling(RecordedProcess.FIRST),
+                        true,
+                        RestorePolicy.STOP);
             }
             return new DurableNodeRun(left);
         }

@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 
 import dev.pharos.server.bootstrap.folder.DataFolder;
 import dev.pharos.server.cli.BackupRestorer;
+import dev.pharos.server.storage.mysql.RestorePolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -50,7 +51,7 @@ final class RecordedProcess {
         report(RESTORING);
         Files.copy(backup, backup.resolveSibling(FIRST));
         try (DataFolder now = DataFolder.open(folder)) {
-            BackupRestorer.restoreTo(now, backup.resolveSibling(FIRST), true);
+            BackupRestorer.restoreTo(now, backup.resolveSibling(FIRST), true, RestorePolicy.STOP);
         }
         report(RESTORED);
         try (DurableNodeRun now = new DurableNodeRun(folder)) {

@@ -9,19 +9,22 @@ import dev.pharos.server.api.http.Route;
 import dev.pharos.server.api.http.Router.Section;
 import dev.pharos.server.api.http.WrittenBody;
 import dev.pharos.server.spi.BackupSource;
+import dev.pharos.server.spi.DatabaseControl;
 import dev.pharos.server.spi.StageFailures;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * Everything below {@code /v1/pharos}: operations that Nacos does not have. Scripts without a login
- * take backups, so only callers on this machine get one, and not those for whom a proxy on it
- * calls. Only an administrator gets the accounts with it.
+ * {@code /v1/pharos/backup}, which Nacos does not have. Scripts without a login take backups, so
+ * only callers on this machine get one, and not those for whom a proxy on it calls. Only an
+ * administrator gets the accounts with it.
  */
 public final class BackupV1 {
     private static final String BYTES = "application/octet-stream";
@@ -41,17 +44,22 @@ public final class BackupV1 {
     }
 
     /**
-     * Returns the routes.
+     * Returns the routes below {@code /v1/pharos}.
      *
+     * @param database absent without MySQL storage
      * @param tasks runs work that may block
      * @param context path before {@code /v1}
      */
     public static Section section(
-            BackupSource backups, Executor tasks, ErrorResponder errors, String context) {
+            BackupSource backups,
+            Optional<DatabaseControl> database,
+            Executor tasks,
+            ErrorResponder errors,
+            String context) {
         String base = context + "/v1/pharos";
-        BackupV1 routes = new BackupV1(backups, tasks);
-        return new Section(
-                base, List.of(Route.prompt("POST", base + "/backup", routes::backup)), errors);
+        List<Route> routes = new ArrayList<>(new DatabaseRoutes(database).routes(base));
+        routes.add(Route.prompt("POST", base + "/backup", new BackupV1(backups, tasks)::backup));
+        return new Section(base, routes, errors);
     }
 
     private CompletionStage<HttpResponse> backup(HttpCall call) {
@@ -93,7 +101,7 @@ public final class BackupV1 {
                 });
     }
 
-    private static boolean isOfThisMachine(HttpCall call) {
+    static boolean isOfThisMachine(HttpCall call) {
         return isOfThisMachine(call.remote().getAddress())
                 && OF_PROXIES.stream().allMatch(name -> call.header(name).isEmpty());
     }

@@ -1,0 +1,16 @@
+package dev.pharos.server.spi;
+
+/**
+ * Decisions of an operator about a database that has lost configurations which the nodes still
+ * serve. One call settles the matter for all nodes.
+ *
+ * <p>Fails: {@code FaultException} if there is nothing to decide, or the database refuses; nothing
+ * has changed then. Thread: any; blocks.
+ */
+public interface DatabaseControl {
+    /** Writes what this node serves into the database, and returns the number of changes. */
+    int writeBack();
+
+    /** Makes the nodes serve what the database has. Each sets aside what it drops. */
+    void acceptLoss();
+}

@@ -1,0 +1,144 @@
+package dev.pharos.server.storage.mysql;
+
+import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.server.spi.Findings;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides whether a node may replace the configurations that it serves by those in the tables. The
+ * node may have the only copy, so it follows neither a database that was made anew nor one that has
+ * lost many rows, until an operator decides. Whatever it does drop goes into a file first.
+ *
+ * <p>Thread: the log's, except where noted.
+ */
+final class ReloadGuard {
+    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
+    private static final String REPLACED = "database-replaced";
+    private static final String REMOVALS_HELD = "removals-held";
+    private static final String PLACE = "database";
+
+    /** Configurations that may disappear at once without a trace in the history. */
+    private static final int REMOVALS_MAX = 10;
+
+    private final Optional<LocalCopy> copy;
+    private final Findings findings;
+    private volatile long knownId;
+    private volatile boolean isHolding;
+
+    ReloadGuard(Optional<LocalCopy> copy, Findings findings) {
+        this.copy = copy;
+        this.findings = findings;
+    }
+
+    /** Sets the id of the database that the served configurations are from. */
+    void know(long databaseId) {
+        knownId = databaseId;
+    }
+
+    /** Thread: any. */
+    long knownId() {
+        return knownId;
+    }
+
+    /** Returns whether the node waits for an operator's decision. Thread: any. */
+    boolean isHolding() {
+        return isHolding;
+    }
+
+    /** Returns whether a database with this id is the one that the node knows. */
+    boolean isKnown(long databaseId) {
+        return databaseId == knownId || knownId == DatabaseIdentity.NONE;
+    }
+
+    /**
+     * Allows the node to serve {@code tables}, or fails.
+     *
+     * @param hasGoneBack whether the database has lost changes of its log, which explains some
+     *     removals
+     */
+    void admit(
+            ConfigState.Snapshot served,
+            ConfigState.Snapshot tables,
+            DatabaseIdentity identity,
+            boolean hasGoneBack)
+            throws ReloadRefusedException {
+        ReplacedVersions replaced = ReplacedVersions.between(served, tables);
+        if (!identity.succeeds(knownId)) {
+            if (!isKnown(identity.id()) && !replaced.views().isEmpty()) {
+                throw holdReplaced(served);
+            }
+            int removalsMax = Math.max(REMOVALS_MAX, hasGoneBack ? served.views().size() / 2 : 0);
+            if (replaced.removed() > removalsMax) {
+                throw hold(
+                        REMOVALS_HELD,
+                        replaced.removed()
+                                + " configurations have disappeared from its tables at once",
+                        served);
+            }
+        }
+        setAside(replaced.views());
+        knownId = identity.id();
+    }
+
+    /** Refuses a database that is not the one that {@code served} is from. */
+    ReloadRefusedException holdReplaced(ConfigState.Snapshot served) {
+        return hold(
+                REPLACED,
+                "it was made anew or is another one, as its table pharos_state shows",
+                served);
+    }
+
+    /** The node is level with the database. */
+    void release() {
+        if (isHolding) {
+            isHolding = false;
+            findings.withdraw(REPLACED, PLACE);
+            findings.withdraw(REMOVALS_HELD, PLACE);
+        }
+    }
+
+    private ReloadRefusedException hold(String name, String cause, ConfigState.Snapshot served) {
+        String options = copy.map(LocalCopy::commandOptions).orElse("");
+        String remedy =
+                ("if a dump is being loaded, wait for its end; otherwise `pharos database"
+                     + " write-back%s` writes this node's copy into the database, and `pharos"
+                     + " database accept-loss%s` serves what the database has")
+                        .formatted(options, options);
+        isHolding = true;
+        findings.withdraw(name.equals(REPLACED) ? REMOVALS_HELD : REPLACED, PLACE);
+        findings.report(
+                new Findings.Finding(
+                        name,
+                        PLACE,
+                        ("the database is not followed: %s; this node serves its copy (%d"
+                             + " configurations, revision %d) and refuses changes of"
+                             + " configurations")
+                                .formatted(
+                                        cause, served.views().size(), served.counters().revision()),
+                        remedy));
+        return new ReloadRefusedException(cause, remedy);
+    }
+
+    private void setAside(List<ConfigView> views) throws ReloadRefusedException {
+        if (views.isEmpty() || copy.isEmpty()) {
+            return;
+        }
+        try {
+            LOG.warn(
+                    "the database no longer has versions of {} configurations, such as {}; they are"
+                            + " set aside in {}",
+                    views.size(),
+                    views.getFirst().key(),
+                    copy.get().setAside(views));
+        } catch (IOException e) {
+            throw new ReloadRefusedException(
+                    "it lacks versions that this node serves, and they cannot be set aside: " + e,
+                    "make room in the data folder of this node");
+        }
+    }
+}
