@@ -1,7 +1,6 @@
 package dev.pharos.server.bootstrap;
 
 import dev.pharos.core.config.ConfigValidator;
-import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.core.naming.InstanceOverride;
 import dev.pharos.core.naming.NamingValidator;
 import dev.pharos.server.api.grpc.GrpcLimits;
@@ -18,6 +17,7 @@ import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKey;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.StateMemoryLimits;
 import dev.pharos.server.state.StateSettings;
 import java.nio.file.Path;

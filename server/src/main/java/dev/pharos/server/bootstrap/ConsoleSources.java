@@ -1,6 +1,5 @@
 package dev.pharos.server.bootstrap;
 
-import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.PeerLiveness;
@@ -18,6 +17,7 @@ import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.ConfigListService;
 import dev.pharos.server.service.InstanceCheckService;
+import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.ClusterView.RaftStatus;

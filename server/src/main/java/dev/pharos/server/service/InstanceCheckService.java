@@ -2,10 +2,10 @@ package dev.pharos.server.service;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceCluster;
+import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.Prober;
 import dev.pharos.server.state.NamingStateMachine;
 import java.net.InetAddress;

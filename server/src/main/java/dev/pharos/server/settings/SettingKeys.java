@@ -1,6 +1,6 @@
 package dev.pharos.server.settings;
 
-import dev.pharos.core.model.AllowedNetworks;
+import dev.pharos.server.spi.AllowedNetworks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

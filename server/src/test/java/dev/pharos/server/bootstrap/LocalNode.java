@@ -1,9 +1,9 @@
 package dev.pharos.server.bootstrap;
 
-import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.NodeRuntime;
 import java.io.IOException;
 

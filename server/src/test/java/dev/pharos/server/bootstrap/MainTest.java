@@ -3,8 +3,8 @@ package dev.pharos.server.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.spi.AllowedNetworks;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.AllowedNetworks;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

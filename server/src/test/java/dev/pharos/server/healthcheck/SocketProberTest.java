@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.spi.AllowedNetworks;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

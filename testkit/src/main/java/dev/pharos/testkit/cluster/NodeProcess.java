@@ -1,6 +1,6 @@
 package dev.pharos.testkit.cluster;
 
-import dev.pharos.core.model.AllowedNetworks;
+import dev.pharos.server.spi.AllowedNetworks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

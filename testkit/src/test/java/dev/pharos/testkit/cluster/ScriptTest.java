@@ -3,7 +3,7 @@ package dev.pharos.testkit.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.core.model.AllowedNetworks;
+import dev.pharos.server.spi.AllowedNetworks;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,11 +2,11 @@ package dev.pharos.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.server.bootstrap.SystemRuntime;
 import dev.pharos.server.healthcheck.SocketProber;
+import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.Prober;
 import java.time.Duration;
 import java.util.ArrayList;

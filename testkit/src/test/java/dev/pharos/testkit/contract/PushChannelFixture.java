@@ -2,7 +2,6 @@ package dev.pharos.testkit.contract;
 
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.config.ConfigValidator;
-import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
@@ -48,6 +47,7 @@ import dev.pharos.server.service.NamingWriter;
 import dev.pharos.server.service.PatternSubscriptionService;
 import dev.pharos.server.service.ServiceCatalogService;
 import dev.pharos.server.service.SubscriptionService;
+import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.ChangeEvent;
 import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.CommandLog;

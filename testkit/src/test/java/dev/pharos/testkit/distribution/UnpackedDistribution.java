@@ -2,7 +2,7 @@ package dev.pharos.testkit.distribution;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.pharos.core.model.AllowedNetworks;
+import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.testkit.repository.Repository;
 import java.io.IOException;
 import java.nio.file.Files;

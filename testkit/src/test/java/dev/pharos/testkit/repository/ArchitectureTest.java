@@ -91,7 +91,7 @@ final class ArchitectureTest {
                 layer(FILES),
                 layer(LOGGING),
                 layer(METRICS),
-                layer(SETTINGS),
+                layer(SETTINGS).mayUse(SPI),
                 layer(SPI),
                 layer(AUTH).mayUse(SPI),
                 layer(TLS).mayUse(SPI),

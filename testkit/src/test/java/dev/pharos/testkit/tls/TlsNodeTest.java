@@ -3,7 +3,6 @@ package dev.pharos.testkit.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.server.bootstrap.ComponentSettings;
 import dev.pharos.server.bootstrap.NodeAssembly;
 import dev.pharos.server.bootstrap.NodeComponents;
@@ -11,6 +10,7 @@ import dev.pharos.server.bootstrap.SystemRuntime;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.testkit.client.GrpcTestClient;
 import dev.pharos.testkit.cluster.FreePorts;
 import dev.pharos.testkit.cluster.TestCertificate;

@@ -116,8 +116,8 @@ final class ReloadGuard {
                         name,
                         PLACE,
                         ("the database is not followed: %s; this node serves its copy (%d"
-                             + " configurations, revision %d) and refuses changes of"
-                             + " configurations")
+                                        + " configurations, revision %d) and refuses changes of"
+                                        + " configurations")
                                 .formatted(
                                         cause, served.views().size(), served.counters().revision()),
                         remedy));

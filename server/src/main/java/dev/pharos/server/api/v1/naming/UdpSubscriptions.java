@@ -1,6 +1,5 @@
 package dev.pharos.server.api.v1.naming;
 
-import dev.pharos.core.model.AllowedNetworks;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.api.json.InvalidJsonException;
@@ -8,6 +7,7 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.net.UdpSender;
 import dev.pharos.server.service.SubscriptionService;
+import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.ServiceList;

@@ -1,4 +1,4 @@
-package dev.pharos.core.model;
+package dev.pharos.server.spi;
 
 import java.net.InetAddress;
 import java.util.Arrays;
