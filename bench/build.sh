@@ -1,6 +1,6 @@
 # Builds what the scripts beside it need, and runs a class of the driver. Read by them with
 # `.`, not run.
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2154 # those scripts set top
 
 JAVA_HOME=$("$top/pharos" jdk)
 export JAVA_HOME

@@ -120,6 +120,7 @@ start() {
 # The output goes to the terminal. The reason of a failed start goes to START_OUT too.
 start_in_foreground() {
     need_limits
+    # shellcheck disable=SC2119 # there are no further flags to check
     check_java
     say "this node runs in the foreground; its output goes to the terminal" >"$START_OUT"
     [ -z "$PASSED_OVER" ] || say "$PASSED_OVER" | tee -a "$START_OUT" >&2

@@ -28,7 +28,8 @@ if ! is_new_enough; then
             "-DnodeVersion=$FETCHED" -DinstallDirectory=console/target)
     fi
 fi
-if [ ! -d node_modules ] || [ package-lock.json -nt node_modules/.package-lock.json ]; then
+if [ ! -f node_modules/.package-lock.json ] ||
+    [ -n "$(find package-lock.json -newer node_modules/.package-lock.json)" ]; then
     npm ci --no-audit --no-fund --prefer-offline
 fi
 npm run build

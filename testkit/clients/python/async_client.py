@@ -2,7 +2,6 @@
 
 import os
 
-from driver import Line, tell_content, tell_instances
 from v2.nacos import (
     BatchRegisterInstanceParam,
     ClientConfigBuilder,
@@ -15,6 +14,8 @@ from v2.nacos import (
     RegisterInstanceParam,
     SubscribeServiceParam,
 )
+
+from driver import Line, tell_content, tell_instances
 
 
 def instance(command, service, group):

@@ -102,7 +102,7 @@ async def answer(client, command):
         if asyncio.iscoroutine(result):
             await result
         return reply.add("ok", True)
-    except Exception as failure:
+    except Exception as failure:  # noqa: BLE001 (every failure of an SDK is an answer)
         traceback.print_exc()
         return reply.add("ok", False).add("error", repr(failure))
 

@@ -1,8 +1,9 @@
 """Client for the synchronous API of nacos-sdk-python 2.0: HTTP, a thread for each request, polling."""
 
-from driver import tell_content, tell_instances
 from nacos import NacosClient
 from nacos.listener import SubscribeListener
+
+from driver import tell_content, tell_instances
 
 POLL_SECONDS = 1
 HEARTBEAT_SECONDS = 5

@@ -4,19 +4,36 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Checks the driver of the npm client with ESLint. */
-final class NpmDriverStyleTest {
+/** Checks the drivers of the clients with their linters; that of Go is vetted when it is built. */
+final class DriverStyleTest {
     @Test
-    void passesEslint() throws Exception {
+    void npmDriverPassesEslint() throws Exception {
         assumeThat(NpmClient.possible()).as("node and npm are installed").isTrue();
-        Process eslint =
-                new ProcessBuilder("node", "node_modules/eslint/bin/eslint.js", ".")
-                        .directory(NpmClient.prepared().toFile())
+        assertPasses(NpmClient.prepared(), "node", "node_modules/eslint/bin/eslint.js", ".");
+    }
+
+    @Test
+    void pythonDriversPassRuff() throws Exception {
+        SdkBuild ruff = SdkBuild.ruff();
+        assumeThat(ruff.missing()).as("Ruff is installed").isEmpty();
+        assertPasses(
+                Path.of(ruff.file(".")),
+                ruff.file("target/ruff/bin/ruff"),
+                "check",
+                "--no-cache",
+                "--extend-exclude=target");
+    }
+
+    private static void assertPasses(Path folder, String... linter) throws Exception {
+        Process process =
+                new ProcessBuilder(linter)
+                        .directory(folder.toFile())
                         .redirectErrorStream(true)
                         .start();
-        String problems = new String(eslint.getInputStream().readAllBytes(), UTF_8);
-        assertThat(eslint.waitFor()).as(problems).isZero();
+        String problems = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(problems).isZero();
     }
 }
