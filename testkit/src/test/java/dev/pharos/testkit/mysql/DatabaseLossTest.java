@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -196,6 +197,27 @@ final class DatabaseLossTest {
                                         first.folder().resolve("data").toString())
                                 .text())
                 .contains("nothing to decide");
+    }
+
+    @Test
+    @Tag("all")
+    void goesOnWhenTheTablesDoNotFitIntoItsHeap() {
+        publish(first, "a", "served");
+        server.run(
+                "nacos",
+                "CREATE TABLE large LIKE config_info; INSERT INTO large SELECT * FROM config_info");
+        for (int i = 0; i < 40; i++) {
+            server.run(
+                    "nacos",
+                    "INSERT INTO large (data_id, group_id, tenant_id, content) VALUES ('c%d', 'g', '', REPEAT('%d', 4000000))"
+                            .formatted(i, 10 + i));
+        }
+        server.run("nacos", "RENAME TABLE config_info TO small, large TO config_info");
+        await().atMost(SOON).until(() -> health(first).contains("larger heap"));
+        assertThat(read(first, "a").body()).isEqualTo("served");
+        server.run("nacos", "DELETE FROM config_info WHERE data_id <> 'a'");
+        assertThat(second.isRunning()).isTrue();
+        publish(first, "a", "goes on");
     }
 
     private static void runAsPrinted(NodeProcess node, String decision) {

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * blocks.
  */
 final class Session implements AutoCloseable {
-    /** Rows that the driver keeps in memory; the others wait at the server. */
-    private static final int FETCH_ROWS = 200;
+    /** Rows that the driver keeps in memory; each may have megabytes. More save no round trip. */
+    private static final int FETCH_ROWS = 1;
 
     private final Connection connection;
     private final Runnable progress;

@@ -1,0 +1,62 @@
+package dev.pharos.server.bootstrap.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.core.config.Author;
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class SetAsideFolderTest {
+    private static final Instant NOW = Instant.parse("2026-03-01T00:00:00Z");
+
+    @TempDir private Path path;
+
+    @Test
+    void writesAnExportFileForEachNamespace() throws IOException {
+        Path folder = new SetAsideFolder(path).add(views("../dev"), NOW);
+        try (ZipFile zip = new ZipFile(folder.resolve("..%2Fdev.zip").toFile())) {
+            assertThat(zip.getInputStream(zip.getEntry("g/a.yaml"))).hasContent("a: 1");
+            assertThat(zip.getEntry(".metadata.yml")).isNotNull();
+        }
+    }
+
+    @Test
+    void deletesFoldersAfterThirtyDays() throws IOException {
+        SetAsideFolder aside = new SetAsideFolder(path);
+        Path first = aside.add(views("dev"), NOW);
+        Path second = aside.add(views("dev"), NOW.plus(Duration.ofDays(2)));
+        Path ofOperator = Files.createDirectory(path.resolve("1 kept"));
+        aside.add(views("dev"), NOW.plus(Duration.ofDays(31)));
+        assertThat(first).doesNotExist();
+        assertThat(second).exists();
+        assertThat(ofOperator).exists();
+    }
+
+    private static List<ConfigView> views(String namespace) {
+        ConfigKey key = new ConfigKey(new Namespace(namespace), "g", "a.yaml");
+        Configuration.AuditStamp stamp = new Configuration.AuditStamp(new Author("ann", ""), 1);
+        Configuration config =
+                new Configuration(
+                        key,
+                        1,
+                        ConfigContent.of("a: 1", "yaml", ""),
+                        ConfigMetadata.NONE,
+                        stamp,
+                        stamp);
+        return List.of(new ConfigView(key, Optional.of(config), List.of(), 1));
+    }
+}
