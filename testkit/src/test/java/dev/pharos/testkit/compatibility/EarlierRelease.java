@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Assumptions;
 /** Earlier releases, which are built from the history of this repository. */
 enum EarlierRelease {
     FIRST("aeb6649", "dev.pharos.server.boot.Main"),
-    LAST("117fb680", "dev.pharos.server.bootstrap.Main");
+    LAST("9a5055dd", "dev.pharos.server.bootstrap.Main");
 
     private final String commit;
     private final String main;

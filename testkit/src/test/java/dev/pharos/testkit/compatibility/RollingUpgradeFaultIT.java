@@ -7,13 +7,15 @@ import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.cluster.ServerBuild;
+import dev.pharos.testkit.mysql.MariaDb;
+import dev.pharos.testkit.mysql.NacosDatabase;
 import java.nio.file.Path;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a cluster of an earlier release is upgraded node by node while it serves clients. */
 @Tag("all")
@@ -32,7 +34,9 @@ final class RollingUpgradeFaultIT {
                 node.stop();
                 node.restartWith(ServerBuild.current());
                 assertNodesWorkTogether(cluster, written++);
-                assertAccountsWaitForAll(node, node.equals(cluster.nodes().getLast()));
+                if (release == EarlierRelease.FIRST) {
+                    assertAccountsWaitForAll(node, node.equals(cluster.nodes().getLast()));
+                }
             }
             assertOperatorsGetALogin(cluster.nodes().getFirst());
             for (NodeProcess node : cluster.nodes()) {
@@ -44,11 +48,25 @@ final class RollingUpgradeFaultIT {
     }
 
     /** Until the last node is upgraded, nothing is written that the former release cannot read. */
-    @Test
-    void goesBackWhileANodeOfTheLastReleaseIsLeft() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void goesBackWhileANodeOfTheLastReleaseIsLeft(boolean hasDatabase) throws Exception {
         ServerBuild last = EarlierRelease.LAST.build();
         Path folder = NODES.resolve("back");
-        try (NodeCluster cluster = NodeCluster.startFrom(last, folder, 3)) {
+        try (MariaDb server = MariaDb.start(NODES.resolve("database"))) {
+            NacosDatabase.create(server);
+            goBack(
+                    NodeCluster.startFrom(
+                            last,
+                            folder,
+                            3,
+                            hasDatabase ? NacosDatabase.clusterFlags(server) : new String[0]),
+                    last);
+        }
+    }
+
+    private static void goBack(NodeCluster cluster, ServerBuild last) {
+        try (cluster) {
             int written = 0;
             assertNodesWorkTogether(cluster, written++);
             List<NodeProcess> some = cluster.nodes().subList(0, 2);
@@ -78,7 +96,7 @@ final class RollingUpgradeFaultIT {
                 .contains("create the first administrator nacos");
     }
 
-    /** Earlier releases cannot read accounts; after the last upgrade they need a login. */
+    /** The first release cannot read accounts; after the last upgrade they need a login. */
     private static void assertAccountsWaitForAll(NodeProcess node, boolean isLast) {
         String expected = isLast ? "log in first" : "runs an earlier release";
         try (Curl curl = new Curl(node.address())) {
