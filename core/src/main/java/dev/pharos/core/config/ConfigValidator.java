@@ -33,6 +33,10 @@ public final class ConfigValidator {
         this.contentMaxBytes = contentMaxBytes;
     }
 
+    public int contentMaxBytes() {
+        return contentMaxBytes;
+    }
+
     public Optional<Fault> key(ConfigKey key) {
         return name("dataId", key.dataId(), DATA_ID_MAX, AllowedCharacters.LETTERS)
                 .or(() -> name("group", key.group(), GROUP_MAX, AllowedCharacters.LETTERS))

@@ -1,6 +1,7 @@
 package dev.pharos.core.config;
 
 import dev.pharos.core.memory.MemorySize;
+import dev.pharos.core.text.CommaList;
 import java.util.Arrays;
 
 /**
@@ -47,6 +48,11 @@ public record GrayRelease(
      */
     public record AddressRule(String ips) implements Rule {
         public static final String NAME = "beta";
+
+        /** Drops the blanks that people type between addresses. */
+        public AddressRule {
+            ips = String.join(",", CommaList.parse(ips.replaceAll("\\s", ",")));
+        }
 
         @Override
         public String name() {
