@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 final class SdkBuild {
     private static final SdkBuild PYTHON_SYNC = python("nacos-2.0");
     private static final SdkBuild PYTHON_ASYNC = python("nacos-3.2");
+    private static final SdkBuild RUFF = python("ruff");
     private static final SdkBuild GO =
             new SdkBuild(
                     new Installation("go", "."),
@@ -27,7 +28,9 @@ final class SdkBuild {
                             "go1\\.(2[1-9]|[3-9]\\d)",
                             List.of("go", "version")),
                     List.of(List.of("go", "mod", "download")),
-                    List.of(List.of("go", "build", "-o", "target/", "./sdk1", "./sdk2")));
+                    List.of(
+                            List.of("go", "build", "-o", "target/", "./sdk1", "./sdk2"),
+                            List.of("go", "vet", "./driver", "./sdk1", "./sdk2")));
     private static final SdkBuild RUST =
             new SdkBuild(
                     new Installation("rust", "."),
@@ -97,6 +100,11 @@ final class SdkBuild {
     /** Returns the Python clients for asyncio. */
     static SdkBuild pythonAsync() {
         return PYTHON_ASYNC;
+    }
+
+    /** Returns the linter of the Python drivers. */
+    static SdkBuild ruff() {
+        return RUFF;
     }
 
     /** Returns both generations of the Go SDK. */
