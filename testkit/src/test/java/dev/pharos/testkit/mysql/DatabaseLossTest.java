@@ -55,7 +55,21 @@ final class DatabaseLossTest {
 
         dump.load(
                 step -> {
-                    if (step.startsWith("DROP TABLE IF EXISTS pharos_state")) {
+                    if (step.startsWith("CREATE TABLE config_info ")) {
+                        assertThat(
+                                        send(
+                                                        first,
+                                                        "POST",
+                                                        CONFIGS,
+                                                        "dataId",
+                                                        "a",
+                                                        "group",
+                                                        "g",
+                                                        "content",
+                                                        "collides")
+                                                .statusCode())
+                                .isEqualTo(503);
+                    } else if (step.startsWith("DROP TABLE IF EXISTS pharos_state")) {
                         await().atMost(SOON)
                                 .until(() -> health(first).contains("database-replaced"));
                     } else if (step.startsWith("CREATE TABLE pharos_state")) {

@@ -4,6 +4,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.server.spi.NodeRuntime;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +19,12 @@ final class DatabaseStatus {
     /** Time for which a successful write shows that the database takes writes. */
     private static final Duration FRESH = Duration.ofSeconds(1);
 
+    /**
+     * Time for which writes stay refused after half-made tables were seen: the next ones of a dump
+     * follow, and a row of ours in one of them would make the dump fail.
+     */
+    private static final Duration DUMP_PAUSE = Duration.ofSeconds(5);
+
     private static final String REMEDY =
             "reads and services go on; writes are accepted again as soon as the database takes"
                     + " them";
@@ -28,6 +35,7 @@ final class DatabaseStatus {
     private volatile long workedNanos;
     private volatile long askedNanos;
     private volatile boolean waiting;
+    private volatile OptionalLong halfMadeNanos = OptionalLong.empty();
 
     /** Longest time without an answer since {@link #begins}. */
     private volatile Duration slowest = Duration.ZERO;
@@ -70,6 +78,11 @@ final class DatabaseStatus {
      * that callers would not wait for them.
      */
     void works(String place) {
+        if (halfMadeNanos.stream()
+                .anyMatch(seen -> runtime.nanos() - seen < DUMP_PAUSE.toNanos())) {
+            fails(place + " takes no writes: its tables were half made a moment ago");
+            return;
+        }
         if (slowest.compareTo(SILENCE) >= 0) {
             fails(
                     place
@@ -82,6 +95,11 @@ final class DatabaseStatus {
         if (refusal.getAndSet(Optional.empty()).isPresent()) {
             LOG.info("configurations are written to {}", place);
         }
+    }
+
+    /** A table was missing or empty, as while a dump is loaded. */
+    void sawHalfMadeTables() {
+        halfMadeNanos = OptionalLong.of(runtime.nanos());
     }
 
     /** Returns whether it is time to find out whether the database takes writes. */

@@ -184,6 +184,9 @@ final class GroupWriter {
         Tables.Transaction transaction = applier.tables().begin(session, changes, keys);
         ChangeLog.Head head = transaction.head();
         applier.catchUp(session, head.revision());
+        if (!keys.isEmpty() && transaction.rows().isEmpty()) {
+            requireFilled(session);
+        }
         status.rests(); // the time that this node takes now is no silence of the database
         long revision = head.revision();
         List<Result> results = new ArrayList<>();
@@ -217,6 +220,14 @@ final class GroupWriter {
                                         results.stream()
                                                 .filter(Result::isRefused)
                                                 .forEach(GroupWriter::answer));
+    }
+
+    /** A row that is added between the creation of a table and its filling makes a dump fail. */
+    private void requireFilled(Session session) throws SQLException {
+        if (Tables.isEmpty(session, FormalTable.NAME)
+                && applier.served().views().stream().anyMatch(view -> view.formal().isPresent())) {
+            throw SqlFailures.incomplete("its table config_info has been emptied");
+        }
     }
 
     private static ChangeApplier.Committed committed(Result result) {

@@ -323,6 +323,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
                 }
                 write(session, queue.take()); // what was submitted before the end
             } catch (SQLException e) {
+                noteHalfMade(e);
                 reasons.put(connector.place(), e);
             } catch (IOException e) {
                 if (opened.completeExceptionally(e)) {
@@ -460,6 +461,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
                 throw e;
             }
             session.rollback();
+            noteHalfMade(e);
             if (SqlFailures.isReadOnly(e) && connector.hasOthers()) {
                 queue.putBack(writer.takeBack());
                 throw e;
@@ -469,6 +471,12 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
                     status.fails(connector.place() + " takes no writes: " + SqlFailures.message(e));
             writer.refuse(fault);
             queue.refuse(fault);
+        }
+    }
+
+    private void noteHalfMade(SQLException e) {
+        if (SqlFailures.isIncomplete(e)) {
+            status.sawHalfMadeTables();
         }
     }
 

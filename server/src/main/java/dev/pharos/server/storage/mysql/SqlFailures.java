@@ -64,6 +64,11 @@ final class SqlFailures {
         return new SQLException(reason, "42S02", NO_SUCH_TABLE);
     }
 
+    /** Returns whether tables are missing or half made. */
+    static boolean isIncomplete(SQLException e) {
+        return OF_SCHEMA.contains(e.getErrorCode());
+    }
+
     /** Returns whether the account lacks a right. */
     static boolean isDenied(SQLException e) {
         return DENIED.contains(e.getErrorCode());
@@ -99,7 +104,7 @@ final class SqlFailures {
         return !isConflict(e)
                 && !isOfConnection(e)
                 && !OF_SERVER.contains(e.getErrorCode())
-                && !OF_SCHEMA.contains(e.getErrorCode())
+                && !isIncomplete(e)
                 && !(e instanceof ReloadRefusedException);
     }
 

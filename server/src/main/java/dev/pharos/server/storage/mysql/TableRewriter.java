@@ -61,7 +61,9 @@ final class TableRewriter {
             apply(List.of(command)); // two may be for one namespace
         }
         List<ConfigCommand> ofConfigs = difference.ofConfigs();
-        if (difference.present().views().isEmpty() && difference.present().history().isEmpty()) {
+        if (difference.present().views().isEmpty()
+                && Tables.isEmpty(session, "config_info")
+                && Tables.isEmpty(session, "his_config_info")) {
             for (List<ConfigView> views : parts(difference.wanted().views())) {
                 Tables.Transaction part = tables.begin(session, changes, Set.of());
                 for (ConfigView view : views) {

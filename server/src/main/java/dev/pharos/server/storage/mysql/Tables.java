@@ -91,6 +91,10 @@ final class Tables {
         return formal;
     }
 
+    static boolean isEmpty(Session session, String table) throws SQLException {
+        return session.query("SELECT 1 FROM " + table + " LIMIT 1", row -> row.number(1)).isEmpty();
+    }
+
     HistoryTable history() {
         return history;
     }
@@ -207,9 +211,16 @@ final class Tables {
         };
     }
 
-    /** Adds a configuration that the tables lack, with its own times and without history. */
+    /** Adds a configuration to empty tables, with its own id and times and without history. */
     void insert(Transaction to, ConfigView view) throws SQLException {
-        view.formal().ifPresent(config -> formal.write(to.batch(), config, List.of()));
+        String tenant = tenants.written(view.key().namespace()).getFirst();
+        view.formal()
+                .ifPresent(
+                        config ->
+                                formal.write(
+                                        to.batch(),
+                                        config,
+                                        List.of(new FormalTable.Stored(tenant, config))));
         for (GrayRelease release : view.grays()) {
             gray.write(to.session(), to.batch(), view.key(), release);
         }
