@@ -63,14 +63,16 @@ final class NodeRunner implements AutoCloseable {
             runtime.tasks()
                     .execute(() -> HostAddressDetector.warning(settings).ifPresent(LOG::warn));
             Findings findings = new FindingRegistry();
+            StoreGuard store = new StoreGuard(loaded, folder, findings);
+            LoadedSettings decided = store.decide();
             NodeComponents components =
                     components(runtime, settings, folder, findings)
                             .with(findings)
-                            .withConfiguredStorage(loaded, folder, ConflictPolicy.STOP)
+                            .withConfiguredStorage(decided, folder, ConflictPolicy.STOP)
                             .with(folder.ephemeralSnapshot())
                             .with(OperatorAccess.generate(folder, settings))
                             .with(accesses(settings, logFolder));
-            NodeAssembly assembly = NodeAssembly.start(runtime, settings, components);
+            NodeAssembly assembly = NodeAssembly.start(runtime, settings, store.guard(components));
             closing.push(assembly::close);
             this.firstAdmin =
                     settings.of(SettingKeys.FIRST_ADMIN)

@@ -10,6 +10,7 @@ import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKey;
 import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.StoreChoice;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -44,6 +45,7 @@ final class SettingsCli implements Callable<Integer> {
         StartCheck.Checked checked;
         try {
             checked = options.check();
+            requireStore(checked.loaded());
         } catch (IOException | SettingException e) {
             if (format.json()) {
                 format.print(json -> json.flag("starts", false).text("problem", e.getMessage()));
@@ -57,6 +59,16 @@ final class SettingsCli implements Callable<Integer> {
             print(checked);
         }
         return 0;
+    }
+
+    private static void requireStore(LoadedSettings loaded) throws SettingException {
+        if (loaded.database().isPresent()) {
+            StartCheck.database(loaded);
+        } else if (loaded.store() instanceof StoreChoice.Unusable unusable) {
+            throw new SettingException(
+                    unusable.message()
+                            + "; only a node whose data folder has configurations starts with it");
+        }
     }
 
     private void print(StartCheck.Checked checked) {

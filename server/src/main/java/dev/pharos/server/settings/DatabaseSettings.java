@@ -1,6 +1,8 @@
 package dev.pharos.server.settings;
 
+import dev.pharos.core.text.LookalikeCharacters;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,9 +25,16 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
     private static final String USER = "db.user";
     private static final String PASSWORD = "db.password";
     private static final String POOL = "db.pool.config.";
-    private static final Set<String> PLATFORM =
-            Set.of("spring.sql.init.platform", "spring.datasource.platform");
+    private static final List<String> PLATFORM =
+            List.of("spring.sql.init.platform", "spring.datasource.platform");
     private static final String EMBEDDED = "embeddedstorage";
+
+    /** Platforms that stand for the storage inside of a Nacos. */
+    private static final List<String> BUILT_IN = List.of("derby", "embedded");
+
+    /** Spring takes names that differ only in case and separators for the same. */
+    private static final Comparator<String> POOL_NAMES =
+            Comparator.comparing(name -> name.replaceAll("[-_.]", "").toLowerCase(Locale.ROOT));
 
     /** Database with the account for it. */
     public record Address(String url, String user, String password) {
@@ -40,8 +49,28 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         pool = Map.copyOf(pool);
     }
 
-    /** Values by their names in lower case with dots. */
-    private record Values(Map<String, String> all) {
+    /** Values by their names in lower case with dots, and the properties of the pool. */
+    private record Values(Map<String, String> all, Map<String, String> pool) {
+        static Values of(List<SettingSource> sources, Placeholders placeholders) {
+            Map<String, String> all = new TreeMap<>();
+            Map<String, String> pool = new TreeMap<>(POOL_NAMES);
+            for (SettingSource source : sources) {
+                for (SettingSource.Entry entry : source.entries()) {
+                    String name = plain(entry.name());
+                    String value = placeholders.fill(entry.value()).strip();
+                    // Older images default the platform to two quotes.
+                    boolean isEmpty =
+                            value.isEmpty() || (PLATFORM.contains(name) && value.equals("\"\""));
+                    if (name.startsWith(POOL)) {
+                        pool.put(entry.name().substring(POOL.length()), value);
+                    } else if (!isEmpty && isNamed(name)) {
+                        all.put(isStorageChoice(name) ? EMBEDDED : name, value);
+                    }
+                }
+            }
+            return new Values(all, pool);
+        }
+
         String of(String name) {
             return all.getOrDefault(name, "");
         }
@@ -57,7 +86,10 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
     /** Returns whether a name belongs to the settings of a database. */
     static boolean isNamed(String written) {
         String name = plain(written);
-        return name.startsWith("db.") || PLATFORM.contains(name) || isStorageChoice(written);
+        return name.startsWith("db.")
+                || PLATFORM.contains(name)
+                || isStorageChoice(written)
+                || ImageDatabase.isVariable(written);
     }
 
     /** Returns whether a name chooses between the data folder and a database. */
@@ -65,71 +97,123 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         return plain(written).replace(".", "").equals(EMBEDDED);
     }
 
+    /** Returns whether the sources have an address of their own, beside variables of the image. */
+    static boolean hasAddress(List<SettingSource> sources, Placeholders placeholders) {
+        return !Values.of(sources, placeholders).of(URL + 0).isEmpty();
+    }
+
     private static String plain(String written) {
-        return written.toLowerCase(Locale.ROOT).replace('_', '.');
+        return written.toLowerCase(Locale.ROOT)
+                .replace('_', '.')
+                .replace('[', '.')
+                .replace("]", "");
     }
 
     /**
-     * Returns the database that the sources choose: by the platform {@code mysql}, or in a cluster
-     * by {@code db.num} and an address, unless embedded storage is requested.
+     * Returns the store that the sources choose. The platform {@code mysql} chooses a database.
+     * Without a platform, the variables of Nacos' image do, or in a cluster {@code db.num} and an
+     * address, unless embedded storage is requested.
      *
      * @param notes receives remarks for the log
-     * @throws SettingException when a value is missing or invalid
+     * @throws SettingException when a value of the chosen database is missing or invalid
      */
-    static Optional<DatabaseSettings> of(
+    static StoreChoice choose(
             List<SettingSource> sources,
             Placeholders placeholders,
             boolean isStandalone,
             List<String> notes)
             throws SettingException {
-        Map<String, String> named = new TreeMap<>();
-        TreeMap<String, String> pool = new TreeMap<>();
-        for (SettingSource source : sources) {
-            for (SettingSource.Entry entry : source.entries()) {
-                String name = plain(entry.name());
-                String value = placeholders.fill(entry.value()).strip();
-                if (name.startsWith(POOL)) {
-                    pool.put(entry.name().substring(POOL.length()), value);
-                } else if (!value.isEmpty() && isNamed(name)) {
-                    named.put(isStorageChoice(name) ? EMBEDDED : name, value);
-                }
-            }
+        Values values = Values.of(sources, placeholders);
+        ImageDatabase image = new ImageDatabase(sources);
+        Optional<String> named =
+                PLATFORM.stream().filter(name -> !values.of(name).isEmpty()).findFirst();
+        String platform = named.map(values::of).orElse("").toLowerCase(Locale.ROOT);
+        if (platform.equals(MYSQL)) {
+            return new StoreChoice.Chosen(of(values, image, notes));
         }
-        Values values = new Values(named);
-        String platform = platform(values);
-        if (!platform.equals(MYSQL) && !isImplied(values, platform, isStandalone)) {
-            return Optional.empty();
+        if (named.isPresent() && !BUILT_IN.contains(platform)) {
+            return new StoreChoice.Unusable(
+                    named.get(),
+                    LookalikeCharacters.visible(values.of(named.get())),
+                    "mysql, for MySQL and MariaDB; or derby, for the data folder");
+        }
+        return named.isPresent() || List.of("true", "embedded").contains(values.of(EMBEDDED))
+                ? new StoreChoice.DataFolder()
+                : withoutPlatform(values, image, isStandalone, notes);
+    }
+
+    private static StoreChoice withoutPlatform(
+            Values values, ImageDatabase image, boolean isStandalone, List<String> notes)
+            throws SettingException {
+        String url = values.of(URL + 0);
+        // Files of Nacos' container image have an address whose variables may not be set.
+        boolean hasUrl = !url.isEmpty() && Placeholders.in(url).findFirst().isEmpty();
+        if (hasUrl && !isStandalone && !values.of(COUNT).isEmpty()) {
+            return new StoreChoice.Chosen(of(values, image, notes));
+        }
+        if (image.isMeant()) {
+            return image.missing().isPresent()
+                    ? new StoreChoice.Unusable(
+                            image.missing().get(),
+                            "missing",
+                            "a value, as other variables name a database")
+                    : new StoreChoice.Implied(of(values, image, notes), image.hostVariable());
+        }
+        if (hasUrl && !url.matches("(?is)jdbc:(mysql|mariadb|derby):.*")) {
+            String kind =
+                    url.replaceFirst("(?s)^((jdbc:)?\\w*).*", "$1"); // the rest may have a password
+            return new StoreChoice.Unusable(
+                    URL + 0, kind + "…", "an address that begins with jdbc:mysql:");
+        }
+        if (hasUrl && !isStandalone) {
+            return new StoreChoice.Unusable(
+                    COUNT, "missing", "1, as " + URL + "0 names a database");
+        }
+        if (hasUrl) {
+            notes.add(
+                    URL
+                            + "0 is not used: a standalone node keeps its configurations in the"
+                            + " data folder, unless "
+                            + PLATFORM.getFirst()
+                            + "=mysql is set");
+        }
+        return new StoreChoice.DataFolder();
+    }
+
+    private static DatabaseSettings of(Values values, ImageDatabase image, List<String> notes)
+            throws SettingException {
+        if (values.of(URL + 0).isEmpty() && image.isMeant()) {
+            return ofImage(values, image);
         }
         int count = count(values);
         List<Address> addresses = new ArrayList<>();
         for (int number = 0; number < count; number++) {
             addresses.add(address(values, number));
         }
-        unused(named.keySet(), count)
+        unused(values.all().keySet(), count)
                 .forEach(
                         name ->
                                 notes.add(
                                         name + " is not used, because " + COUNT + " is " + count));
-        return Optional.of(new DatabaseSettings(addresses, pool));
+        return new DatabaseSettings(addresses, values.pool());
     }
 
-    private static String platform(Values values) {
-        return PLATFORM.stream()
-                .map(name -> values.of(name).toLowerCase(Locale.ROOT))
-                .filter(value -> !value.isEmpty())
-                .findFirst()
-                .orElse("");
-    }
-
-    /** Files of Nacos' container image have an address whose variables may not be set. */
-    private static boolean isImplied(Values values, String platform, boolean isStandalone) {
-        String url = values.of(URL + 0);
-        return platform.isEmpty()
-                && !isStandalone
-                && !values.of(COUNT).isEmpty()
-                && !url.isEmpty()
-                && Placeholders.in(url).findFirst().isEmpty()
-                && !List.of("true", "embedded").contains(values.of(EMBEDDED));
+    /** An account and properties of the pool in the settings count before the variables. */
+    private static DatabaseSettings ofImage(Values values, ImageDatabase image)
+            throws SettingException {
+        if (image.missing().isPresent()) {
+            throw new SettingException(
+                    image.missing().get()
+                            + ": missing (expected: a value, as other variables name a database)");
+        }
+        String user = values.of(USER, 0).isEmpty() ? image.user() : values.of(USER, 0);
+        String password =
+                values.of(PASSWORD, 0).isEmpty() ? image.password() : values.of(PASSWORD, 0);
+        Map<String, String> pool = new TreeMap<>(POOL_NAMES);
+        image.poolTimeout().ifPresent(timeout -> pool.put("connectionTimeout", timeout));
+        pool.putAll(values.pool());
+        return new DatabaseSettings(
+                image.urls().stream().map(url -> new Address(url, user, password)).toList(), pool);
     }
 
     private static int count(Values values) throws SettingException {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -18,14 +19,14 @@ import java.util.regex.Pattern;
  *     were read
  * @param notes warnings about requested features that are missing, one line each
  * @param ignored other entries without effect, in alphabetical order
- * @param database external database for configurations; absent: they are in the data folder
+ * @param store where the configurations are to be
  */
 public record LoadedSettings(
         Settings settings,
         List<GivenSetting> givenSettings,
         List<String> notes,
         List<String> ignored,
-        Optional<DatabaseSettings> database) {
+        StoreChoice store) {
     /**
      * System property with the folder that contains {@code conf}, {@code data} and {@code logs}. It
      * is read before the settings are loaded.
@@ -62,7 +63,17 @@ public record LoadedSettings(
     public LoadedSettings with(Settings changed, List<String> further) {
         List<String> all = new ArrayList<>(notes);
         all.addAll(further);
-        return new LoadedSettings(changed, givenSettings, all, ignored, database);
+        return new LoadedSettings(changed, givenSettings, all, ignored, store);
+    }
+
+    /** Returns these with another store. */
+    public LoadedSettings with(StoreChoice other) {
+        return new LoadedSettings(settings, givenSettings, notes, ignored, other);
+    }
+
+    /** Returns the external database for configurations; absent: they are in the data folder. */
+    public Optional<DatabaseSettings> database() {
+        return store.database();
     }
 
     /** Entry with its source. */
@@ -124,19 +135,23 @@ public record LoadedSettings(
         ignored.removeIf(name -> name.startsWith(OWN_PREFIX));
         List<GivenSetting> givenSettings = new ArrayList<>();
         Settings settings = values(set, placeholders, givenSettings);
-        Optional<DatabaseSettings> database =
-                DatabaseSettings.of(
+        StoreChoice store =
+                DatabaseSettings.choose(
                         sources, placeholders, settings.of(SettingKeys.STANDALONE), notes);
-        ignored.removeIf(
+        Optional<DatabaseSettings> database = store.database();
+        // Variables of the image are without effect beside an address in the settings.
+        Predicate<String> isOfDatabase =
                 name ->
-                        DatabaseSettings.isStorageChoice(name)
-                                || (database.isPresent() && DatabaseSettings.isNamed(name)));
+                        database.isPresent()
+                                && DatabaseSettings.isNamed(name)
+                                && (!ImageDatabase.isVariable(name)
+                                        || !DatabaseSettings.hasAddress(sources, placeholders));
+        ignored.removeIf(isOfDatabase.or(DatabaseSettings::isStorageChoice));
         unknown.values()
                 .forEach(
                         found ->
                                 givenSettings.add(
-                                        database.isPresent()
-                                                        && DatabaseSettings.isNamed(found.name())
+                                        isOfDatabase.test(found.name())
                                                 ? GivenSetting.ofDatabase(
                                                         found.source(), found.entry())
                                                 : GivenSetting.ignored(
@@ -144,7 +159,7 @@ public record LoadedSettings(
                                                         found.source(),
                                                         found.entry(),
                                                         NO_EFFECT)));
-        return new LoadedSettings(settings, givenSettings, notes, List.copyOf(ignored), database);
+        return new LoadedSettings(settings, givenSettings, notes, List.copyOf(ignored), store);
     }
 
     /**

@@ -45,10 +45,6 @@ final class SettingNames {
             List.of(
                     "FUNCTION_MODE",
                     "IGNORED_INTERFACES",
-                    "MYSQL_DATABASE_NUM",
-                    "MYSQL_MASTER_SERVICE_",
-                    "MYSQL_SERVICE_",
-                    "MYSQL_SLAVE_SERVICE_",
                     "NACOS_AUTH_",
                     "PREFERRED_NETWORKS",
                     "PREFER_HOST_MODE",
@@ -89,7 +85,9 @@ final class SettingNames {
         return switch (kind) {
             case SYSTEM_PROPERTIES, FILE, COMMAND_LINE, SCRIPT ->
                     NACOS.stream().anyMatch(written::startsWith) || NACOS_WHOLE.contains(written);
-            case ENVIRONMENT -> IMAGE.stream().anyMatch(written::startsWith);
+            case ENVIRONMENT ->
+                    IMAGE.stream().anyMatch(written::startsWith)
+                            || ImageDatabase.isVariable(written);
         };
     }
 

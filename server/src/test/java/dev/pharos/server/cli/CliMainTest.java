@@ -105,6 +105,27 @@ final class CliMainTest {
     }
 
     @Test
+    void putKeepsTheDescription() throws IOException {
+        NodeClient.forAddress(server)
+                .send(
+                        ConfigCli.CONFIGS,
+                        Map.of(),
+                        Map.of(
+                                "dataId",
+                                "described",
+                                "group",
+                                "kept",
+                                "content",
+                                "1",
+                                "desc",
+                                "why"));
+        runAtServer("config", "put", "described", file("2"), "--group", "kept");
+        assertThat(json("config", "get", "described", "--group", "kept"))
+                .containsEntry("content", "2")
+                .containsEntry("desc", "why");
+    }
+
+    @Test
     void warmupCreatesConfigurationsAndInstances() throws IOException {
         new CacheWarmup(NodeClient.forAddress(server)).run(21);
         assertThat(json("config", "get", "exercise-20").get("content")).startsWith("200123");

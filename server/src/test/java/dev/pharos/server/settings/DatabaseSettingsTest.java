@@ -9,6 +9,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Settings of an external database, as files of Nacos have them. */
 final class DatabaseSettingsTest {
@@ -107,5 +110,94 @@ final class DatabaseSettingsTest {
                 .hasMessageContaining("db.url.0: jdbc:mysql://${MYSQL_SERVICE_HOST}/nacos");
         assertThatThrownBy(() -> read(Map.of("spring.datasource.platform", "mysql")))
                 .hasMessageContaining("db.url.0: missing");
+    }
+
+    private static LoadedSettings ofVariables(String... pairs) throws SettingException {
+        Map<String, String> variables = new HashMap<>();
+        for (String pair : pairs) {
+            variables.put(
+                    pair.substring(0, pair.indexOf('=')), pair.substring(pair.indexOf('=') + 1));
+        }
+        return LoadedSettings.of(
+                List.of(new SettingSource("in the environment", variables, Kind.ENVIRONMENT)));
+    }
+
+    @Test
+    void buildsTheAddressFromVariablesOfTheImage() throws SettingException {
+        LoadedSettings loaded =
+                ofVariables(
+                        "MYSQL_SERVICE_HOST=db",
+                        "MYSQL_SERVICE_DB_NAME=nacos",
+                        "MYSQL_SERVICE_USER=app",
+                        "MYSQL_SERVICE_PASSWORD=${a:b}",
+                        "MYSQL_SERVICE_DB_PARAM=useSSL=false");
+        assertThat(loaded.store()).isInstanceOf(StoreChoice.Implied.class);
+        assertThat(loaded.database().orElseThrow().addresses())
+                .containsExactly(
+                        new Address("jdbc:mysql://db:3306/nacos?useSSL=false", "app", "${a:b}"));
+        assertThat(loaded.ignored()).isEmpty();
+        assertThat(loaded.givenSettings())
+                .extracting(GivenSetting::value)
+                .contains("db", "******")
+                .doesNotContain("${a:b}");
+
+        LoadedSettings older =
+                ofVariables(
+                        "SPRING_DATASOURCE_PLATFORM=mysql",
+                        "MYSQL_MASTER_SERVICE_HOST=one",
+                        "MYSQL_MASTER_SERVICE_DB_NAME=n",
+                        "MYSQL_SLAVE_SERVICE_HOST=two",
+                        "MYSQL_SLAVE_SERVICE_PORT=3305");
+        assertThat(older.store()).isInstanceOf(StoreChoice.Chosen.class);
+        assertThat(older.database().orElseThrow().addresses())
+                .extracting(one -> one.url().split("[?]", -1)[0])
+                .containsExactly("jdbc:mysql://one:3306/n", "jdbc:mysql://two:3305/n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "MYSQL_SERVICE_HOST=set-by-kubernetes MYSQL_SERVICE_PORT=3306",
+                "MYSQL_SERVICE_HOST=db MYSQL_SERVICE_DB_NAME=nacos EMBEDDED_STORAGE=embedded",
+                "MYSQL_SERVICE_HOST=db MYSQL_SERVICE_DB_NAME=nacos"
+                        + " SPRING_DATASOURCE_PLATFORM=derby",
+                "SPRING_DATASOURCE_PLATFORM=\"\""
+            })
+    void staysInTheDataFolder(String variables) throws SettingException {
+        assertThat(ofVariables(variables.split(" ", -1)).store())
+                .isEqualTo(new StoreChoice.DataFolder());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SPRING_DATASOURCE_PLATFORM=postgresql, spring.datasource.platform: postgresql",
+        "SPRING_SQL_INIT_PLATFORM=msyql, spring.sql.init.platform: msyql",
+        "DB_URL_0=jdbc:oracle:thin:app/secret@db, db.url.0: jdbc:oracle…",
+        "DB_URL_0=jdbc:mysql://db/nacos NACOS_STANDALONE=false, db.num: missing",
+        "MYSQL_SERVICE_DB_NAME=nacos, MYSQL_SERVICE_HOST: missing"
+    })
+    void noticesStoresThatItCannotUse(String variables, String message) throws SettingException {
+        assertThat(ofVariables(variables.split(" ", -1)).store())
+                .isInstanceOfSatisfying(
+                        StoreChoice.Unusable.class,
+                        unusable ->
+                                assertThat(unusable.message()).startsWith(message + " (expected"));
+    }
+
+    @Test
+    void readsIndexesInBrackets() throws SettingException {
+        LoadedSettings loaded =
+                read(
+                        Map.of(
+                                "spring.sql.init.platform",
+                                "mysql",
+                                "db.url[0]",
+                                URL,
+                                "db.user[0]",
+                                "u",
+                                "db.password[0]",
+                                "p"));
+        assertThat(loaded.database().orElseThrow().addresses())
+                .containsExactly(new Address(URL, "u", "p"));
     }
 }

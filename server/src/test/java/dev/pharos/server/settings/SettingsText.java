@@ -61,7 +61,8 @@ final class SettingsText {
             |---|---|
             | `spring.sql.init.platform`, `spring.datasource.platform` | `mysql` chooses the \
             database. Without it, `db.num` and `db.url.0` choose it in a cluster, unless \
-            `bin/startup.sh` has the flag `-p embedded`. |
+            `bin/startup.sh` has the flag `-p embedded`. `derby` chooses the data folder; any \
+            other value stops the start, unless the data folder has configurations. |
             | `db.num` | Number of addresses, 1 to 9. Of several addresses of one database the \
             next is used when one fails. |
             | `db.url.N` | Address, such as \
@@ -70,7 +71,14 @@ final class SettingsText {
             | `db.user`, `db.password` | Account for all addresses; `db.user.N` and \
             `db.password.N` for one. |
             | `db.pool.config.NAME` | Property of the connection pool (HikariCP), with which \
-            former versions of configurations are read. |
+            former versions of configurations are read. Case and dashes do not count; the log \
+            names unknown properties. |
+
+            `db.url[0]` is the same as `db.url.0`. Without that address, the variables of Nacos'
+            container image [name the database](mysql.md#starting), and choose it:
+            `MYSQL_SERVICE_HOST`, `_PORT` (3306), `_DB_NAME`, `_DB_PARAM`, `_USER` and `_PASSWORD`,
+            or `MYSQL_MASTER_SERVICE_*` and `MYSQL_SLAVE_SERVICE_*` of older images;
+            `MYSQL_DATABASE_NUM` and `DB_POOL_CONNECTION_TIMEOUT`.
             """;
 
     private static final String DATABASE_SAMPLE =

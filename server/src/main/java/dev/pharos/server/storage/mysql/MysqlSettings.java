@@ -3,6 +3,7 @@ package dev.pharos.server.storage.mysql;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Settings of the MySQL storage.
@@ -51,10 +52,15 @@ public record MysqlSettings(
      */
     public List<String> check() {
         databases.forEach(database -> PoolSettings.of(this, database));
-        return databases.stream()
-                .flatMap(database -> DatabaseUrl.of(database.url()).ignored().stream())
-                .distinct()
-                .map(name -> "the parameter " + name + " of the database URL has no meaning here")
+        Stream<String> parameters =
+                databases.stream()
+                        .flatMap(database -> DatabaseUrl.of(database.url()).ignored().stream())
+                        .distinct()
+                        .map(name -> "the parameter " + name + " of the database URL");
+        Stream<String> properties =
+                PoolSettings.unknown(this).stream().map(name -> "db.pool.config." + name);
+        return Stream.concat(parameters, properties)
+                .map(what -> what + " has no meaning here")
                 .toList();
     }
 }

@@ -1,7 +1,9 @@
 package dev.pharos.server.storage.mysql;
 
 import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.util.PropertyElf;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 
 /** Settings of the connection pool, with which former versions are read. */
@@ -17,7 +19,7 @@ final class PoolSettings {
 
     /**
      * Returns the settings of the pool for one address. Fails: {@code IllegalArgumentException} if
-     * a property is unknown or its value is invalid.
+     * the value of a property is invalid.
      */
     static HikariConfig of(MysqlSettings settings, MysqlSettings.Database database) {
         Properties properties = new Properties();
@@ -26,7 +28,11 @@ final class PoolSettings {
         properties.setProperty("minimumIdle", "0");
         properties.setProperty("initializationFailTimeout", "-1");
         properties.setProperty("poolName", "history");
-        settings.pool().forEach(properties::setProperty);
+        settings.pool()
+                .forEach(
+                        (written, value) ->
+                                property(written)
+                                        .ifPresent(name -> properties.setProperty(name, value)));
         GIVEN.forEach(properties::remove);
         DatabaseAddress address = new DatabaseAddress(database);
         try {
@@ -36,5 +42,21 @@ final class PoolSettings {
         } catch (RuntimeException e) { // the library has no type for it
             throw new IllegalArgumentException("db.pool.config: " + e.getMessage(), e);
         }
+    }
+
+    /** Returns the names that the pool does not know. Nacos ignores them too. */
+    static List<String> unknown(MysqlSettings settings) {
+        return settings.pool().keySet().stream()
+                .filter(name -> property(name).isEmpty())
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the property for a name in any spelling that Spring accepts. */
+    private static Optional<String> property(String written) {
+        String plain = written.replaceAll("[-_.]", "");
+        return PropertyElf.getPropertyNames(HikariConfig.class).stream()
+                .filter(plain::equalsIgnoreCase)
+                .findFirst();
     }
 }

@@ -1,0 +1,102 @@
+package dev.pharos.server.bootstrap;
+
+import dev.pharos.server.bootstrap.folder.DataFolder;
+import dev.pharos.server.bootstrap.storage.DurableLog;
+import dev.pharos.server.bootstrap.storage.DurableStorage;
+import dev.pharos.server.files.AtomicFile;
+import dev.pharos.server.metrics.LogMeter;
+import dev.pharos.server.settings.LoadedSettings;
+import dev.pharos.server.settings.StoreChoice;
+import dev.pharos.server.spi.ConfigHistoryStore;
+import dev.pharos.server.spi.Findings;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.state.StateMachines;
+import java.io.IOException;
+import java.nio.file.Files;
+
+/**
+ * Keeps a node from serving another store than the one with its configurations. An empty node
+ * answers 404, and clients then drop what they have.
+ */
+record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings findings) {
+    /**
+     * File that says that the node was started for the database of the image's variables. A start
+     * may fail before there is any other trace of that.
+     */
+    private static final String MARK = "uses-database";
+
+    private static final String FINDING = "store-not-used";
+
+    /**
+     * Returns the settings with the store to use. Call it before the node gets its id.
+     *
+     * @throws IOException when they name a store that cannot be used, and the folder is new or has
+     *     only a copy of a database
+     */
+    LoadedSettings decide() throws IOException {
+        boolean hadDatabase =
+                Files.exists(folder.configCopy()) || Files.exists(folder.path().resolve(MARK));
+        boolean hadFolder = folder.hasData() && !hadDatabase;
+        switch (loaded.store()) {
+            case StoreChoice.Implied implied when hadFolder -> {
+                findings.report(
+                        new Findings.Finding(
+                                FINDING,
+                                implied.variable(),
+                                "it names a database, but this node has run on its data folder, and"
+                                        + " stays there",
+                                "set SPRING_DATASOURCE_PLATFORM=mysql on each node to switch, or"
+                                        + " EMBEDDED_STORAGE=embedded to stay (docs/mysql.md)"));
+                return loaded.with(new StoreChoice.DataFolder());
+            }
+            case StoreChoice.Implied implied ->
+                    AtomicFile.write(folder.path(), MARK, implied.variable());
+            case StoreChoice.Unusable unusable when !hadFolder -> throw refusal(unusable);
+            case StoreChoice.DataFolder _ -> Files.deleteIfExists(folder.path().resolve(MARK));
+            case StoreChoice.Chosen _, StoreChoice.Unusable _ -> {}
+        }
+        return loaded;
+    }
+
+    /** Returns parts that start beside an unusable store only if the folder has configurations. */
+    NodeComponents guard(NodeComponents components) {
+        return loaded.store() instanceof StoreChoice.Unusable unusable
+                ? components.with(
+                        () -> new Guarded(components.storageFactory().open(), unusable, findings))
+                : components;
+    }
+
+    private static IOException refusal(StoreChoice.Unusable unusable) {
+        return new IOException(
+                unusable.message()
+                        + "; without its store this node would tell clients that their"
+                        + " configurations are gone");
+    }
+
+    private record Guarded(DurableStorage storage, StoreChoice.Unusable unusable, Findings findings)
+            implements DurableStorage {
+        @Override
+        public ConfigHistoryStore historyStore() {
+            return storage.historyStore();
+        }
+
+        @Override
+        public DurableLog start(NodeRuntime runtime, StateMachines state, LogMeter meter)
+                throws IOException {
+            DurableLog log = storage.start(runtime, state, meter);
+            if (state.configs().configs().isEmpty()) {
+                log.commands().close();
+                throw refusal(unusable);
+            }
+            findings.report(
+                    new Findings.Finding(
+                            FINDING,
+                            unusable.setting(),
+                            unusable.message()
+                                    + "; this node serves the configurations of its data folder",
+                            "correct the setting, or remove it: a node with an empty data folder"
+                                    + " does not start with it"));
+            return log;
+        }
+    }
+}
