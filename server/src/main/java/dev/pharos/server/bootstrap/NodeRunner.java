@@ -63,6 +63,7 @@ final class NodeRunner implements AutoCloseable {
             runtime.tasks()
                     .execute(() -> HostAddressDetector.warning(settings).ifPresent(LOG::warn));
             Findings findings = new FindingRegistry();
+            new TlsPorts(settings).reportPlainText(findings);
             StoreGuard store = new StoreGuard(loaded, folder, findings);
             LoadedSettings decided = store.decide();
             NodeComponents components =

@@ -55,7 +55,38 @@ record TlsPorts(Settings settings) {
 
     /** Returns whether HTTP clients have to use TLS. */
     boolean isHttpsOnly() {
-        return isHttpOn() && !settings.of(SettingKeys.TLS_PLAIN);
+        return isHttpOn() && !isPlainHttpAllowed();
+    }
+
+    /** Plain text would get around a needed certificate, so then it has to be asked for. */
+    private boolean isPlainHttpAllowed() {
+        return settings.of(SettingKeys.TLS_PLAIN)
+                && (httpClients() != ClientCertificate.NEED
+                        || settings.isGiven(SettingKeys.TLS_PLAIN));
+    }
+
+    /** Reports each port that has TLS and accepts plain text too. */
+    void reportPlainText(Findings findings) throws SettingException {
+        reportPlainText(findings, "HTTP", http(), SettingKeys.TLS_PLAIN);
+        reportPlainText(findings, "gRPC", grpc(), SettingKeys.TLS_PLAIN);
+        if (!settings.of(SettingKeys.STANDALONE)) {
+            reportPlainText(findings, "between nodes", peer(), SettingKeys.PEER_PLAIN);
+        }
+    }
+
+    private static void reportPlainText(
+            Findings findings, String place, Optional<TlsSettings> port, SettingKey<Boolean> key) {
+        if (port.isPresent() && port.get().isPlainAllowed()) {
+            findings.report(
+                    new Findings.Finding(
+                            "plain-text-accepted",
+                            place,
+                            "TLS is on, but connections without it are accepted too"
+                                    + (port.get().clients() == ClientCertificate.NEED
+                                            ? ", and need no certificate"
+                                            : ""),
+                            "once all use TLS, set " + key + "=false"));
+        }
     }
 
     /** Returns whether HTTP clients have to present a certificate. */
@@ -107,7 +138,7 @@ record TlsPorts(Settings settings) {
                         port(
                                 Names.PEER,
                                 needed(SettingKeys.PEER_CLIENT_CERTIFICATE),
-                                SettingKeys.PEER_PLAIN))
+                                settings.of(SettingKeys.PEER_PLAIN)))
                 : Optional.empty();
     }
 
@@ -120,7 +151,7 @@ record TlsPorts(Settings settings) {
 
     private Optional<TlsSettings> http() throws SettingException {
         return isHttpOn()
-                ? Optional.of(port(Names.HTTP, httpClients(), SettingKeys.TLS_PLAIN))
+                ? Optional.of(port(Names.HTTP, httpClients(), isPlainHttpAllowed()))
                 : Optional.empty();
     }
 
@@ -135,7 +166,7 @@ record TlsPorts(Settings settings) {
                         port(
                                 Names.GRPC,
                                 needed(SettingKeys.GRPC_CLIENT_CERTIFICATE),
-                                SettingKeys.TLS_PLAIN))
+                                settings.of(SettingKeys.TLS_PLAIN)))
                 : Optional.empty();
     }
 
@@ -144,7 +175,7 @@ record TlsPorts(Settings settings) {
     }
 
     /** Returns the TLS of a port, which may use the certificate of another one. */
-    private TlsSettings port(Names own, ClientCertificate clients, SettingKey<Boolean> plain)
+    private TlsSettings port(Names own, ClientCertificate clients, boolean isPlainAllowed)
             throws SettingException {
         Names names =
                 Stream.of(own, Names.GRPC, Names.HTTP)
@@ -167,7 +198,7 @@ record TlsPorts(Settings settings) {
                 trust(own).or(() -> trust(names)),
                 clients,
                 Optional.empty(),
-                settings.of(plain),
+                isPlainAllowed,
                 new TlsSettings.Algorithms(
                         list(SettingKeys.TLS_PROTOCOLS), list(SettingKeys.TLS_CIPHERS)));
     }

@@ -61,6 +61,11 @@ public final class ConfigService {
         this.searches = new SearchCache(stateMachine);
     }
 
+    /** Unit: bytes of UTF-8. */
+    public int contentMaxBytes() {
+        return validator.contentMaxBytes();
+    }
+
     /** Publishes the formal version, or a gray release if the request has a rule for one. */
     public CompletionStage<Void> publish(Caller caller, PublishRequest request) {
         writer.access().requireWrite(caller, request.key());
@@ -73,22 +78,38 @@ public final class ConfigService {
                                                 ? validator.contentSize(request.text())
                                                 : validator.content(request.text()))
                         .or(() -> request.gray().flatMap(rule -> check(request.key(), rule)))
-                        .or(() -> validator.metadata(request.metadata()));
+                        .or(
+                                () ->
+                                        validator.metadata(
+                                                McpStore.withoutServerName(request.metadata())));
         if (fault.isPresent()) {
             return OutcomeStages.refused(fault.get());
         }
         boolean isNamed = !request.user().isEmpty() && writer.access().isAdmin(caller);
         String user = isNamed ? request.user() : caller.user();
-        return writer.append(
-                caller,
-                new Publish(
-                        request.key(),
-                        ConfigContent.of(request.text(), type(request), request.encryptedKey()),
-                        request.metadata(),
-                        request.gray(),
-                        request.expected(),
-                        new Author(user, caller.ip()),
-                        runtime.millis()));
+        CompletionStage<Void> published =
+                writer.append(
+                        caller,
+                        new Publish(
+                                request.key(),
+                                ConfigContent.of(
+                                        request.text(), type(request), request.encryptedKey()),
+                                request.metadata(),
+                                request.gray(),
+                                request.expected(),
+                                new Author(user, caller.ip()),
+                                runtime.millis()));
+        return request.expected().isEmpty() || isReadable(caller, request.key())
+                ? published
+                : published.exceptionallyCompose(ConfigService::withoutFoundMd5);
+    }
+
+    /** An md5 lets a caller that may only write confirm guesses of the content. */
+    private static CompletionStage<Void> withoutFoundMd5(Throwable failure) {
+        return StageFailures.fault(failure).orElse(null) instanceof Fault.Conflict conflict
+                ? OutcomeStages.refused(
+                        new Fault.Conflict(conflict.key(), conflict.expectedMd5(), "different"))
+                : CompletableFuture.failedStage(failure);
     }
 
     /**

@@ -11,7 +11,6 @@ import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StageFailures;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -41,9 +40,8 @@ final class McpEndpointService {
     }
 
     /** Returns the instances that clients can use. */
-    List<Instance> usable(Caller caller, Optional<Endpoints> endpoints) {
-        return endpoints.stream()
-                .flatMap(one -> instances.view(caller, one.service()).value().instances().stream())
+    List<Instance> usable(Caller caller, Endpoints endpoints) {
+        return instances.view(caller, endpoints.service()).value().instances().stream()
                 .filter(instance -> instance.healthy() && instance.enabled())
                 .toList();
     }

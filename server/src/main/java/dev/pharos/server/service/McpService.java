@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -50,21 +51,30 @@ public final class McpService {
     /**
      * Version to be published.
      *
+     * @param id that a new server gets; absent: it follows from the name
      * @param tools JSON object with its tools; absent: an existing version keeps those it has
+     * @param resources JSON object with its resources; absent: as for the tools
      * @param address where the server is; absent if it registers itself, or with another service
      */
     public record Publication(
+            Optional<String> id,
             McpSpecification specification,
             Optional<String> tools,
+            Optional<String> resources,
             Optional<Instance.Address> address) {}
 
-    /** Version as clients see it, with the instances that they can use. */
+    /**
+     * Version as clients see it.
+     *
+     * @param instances returns those of a service that clients can use
+     */
     public record Detail(
             Namespace namespace,
             McpServer server,
             McpSpecification specification,
             Optional<String> tools,
-            List<Instance> instances) {}
+            Optional<String> resources,
+            Function<Endpoints, List<Instance>> instances) {}
 
     /** Connection of a client that offers MCP servers. */
     public record Connection(Caller caller, ClientId id) {}
@@ -110,7 +120,11 @@ public final class McpService {
                         .toolsId()
                         .flatMap(id -> store.find(caller, key.tools(id)))
                         .map(config -> config.content().text()),
-                endpoints.usable(caller, specification.endpoints()));
+                specification
+                        .resourcesId()
+                        .flatMap(id -> store.find(caller, key.resources(id)))
+                        .map(config -> config.content().text()),
+                service -> endpoints.usable(caller, service));
     }
 
     /**
@@ -160,7 +174,11 @@ public final class McpService {
             Optional<McpServer> known,
             Publication publication) {
         McpSpecification released = publication.specification();
-        String id = known.map(McpServer::id).orElseGet(() -> newId(namespace, released.name()));
+        String id =
+                known.map(McpServer::id)
+                        .or(publication::id)
+                        .orElseGet(() -> newId(namespace, released.name()));
+        McpVersionWriter.requireName(store.server(caller, namespace, id), released.name());
         if (known.flatMap(server -> server.version(released.number())).isPresent()) {
             return refused(VERSION, released.title(), "it exists");
         }

@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param isRemote whether clients reach it over the network, instead of starting it themselves
  * @param endpoints where its addresses are registered; absent for a server that is not remote
  * @param toolsId data id of the configuration with its tools
+ * @param resourcesId data id of the configuration with its resources
  * @param description JSON object with all members that its publisher sent
  */
 public record McpSpecification(
@@ -18,6 +19,7 @@ public record McpSpecification(
         boolean isRemote,
         Optional<Endpoints> endpoints,
         Optional<String> toolsId,
+        Optional<String> resourcesId,
         String description) {
     /**
      * Service whose instances are the addresses of an MCP server.

@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 /**
  * Configurations that contain MCP servers, with the groups and names that Nacos 3 gives them: one
  * with the list of versions for each server, and for each version one that describes it and one
- * with its tools.
+ * each with its tools and its resources.
  *
  * <p>Fails: as {@link ConfigService}, which also checks the rights. Thread: any; never blocks.
  */
@@ -27,6 +27,16 @@ final class McpStore {
     private static final String LISTS = "mcp-server-versions";
     private static final String DESCRIPTIONS = "mcp-server";
     private static final String TOOLS = "mcp-tools";
+
+    private static final String RESOURCES = "mcp-resources";
+
+    /** Tags by which Nacos 3 finds servers. Source: McpConfigUtils of 3.0.3. */
+    private static final String MCP_TAG = "nacos.internal.config=mcp";
+
+    private static final String NAME_TAG = "mcpServerName=";
+
+    /** Length of the columns for a tag and for an application. */
+    private static final int COLUMN_MAX = 128;
 
     private static final String TYPE = "json";
 
@@ -52,6 +62,14 @@ final class McpStore {
 
         ConfigKey tools(String dataId) {
             return new ConfigKey(namespace, TOOLS, dataId);
+        }
+
+        ConfigKey resources() {
+            return resources(id + "-" + number + "-mcp-resources.json");
+        }
+
+        ConfigKey resources(String dataId) {
+            return new ConfigKey(namespace, RESOURCES, dataId);
         }
     }
 
@@ -108,7 +126,12 @@ final class McpStore {
                     Optional<Configuration> before = find(caller, key.list());
                     Optional<McpServer> now = change.apply(before.flatMap(this::server));
                     return now.isPresent()
-                            ? put(caller, key.list(), format.text(now.get()), before)
+                            ? put(
+                                    caller,
+                                    key.list(),
+                                    format.text(now.get()),
+                                    before,
+                                    metadata(now.get().name(), true))
                             : configs.remove(caller, key.list());
                 });
     }
@@ -125,23 +148,60 @@ final class McpStore {
             Optional<Configuration> before) {
         String text = format.text(key.id(), description);
         String md5 = ConfigContent.of(text, TYPE, "").md5();
-        return put(caller, key.description(), text, before).thenApply(_ -> md5);
+        return put(caller, key.description(), text, before, metadata(description.name(), false))
+                .thenApply(_ -> md5);
     }
 
-    /** Publishes the tools of a version as long as {@code condition} holds. */
-    CompletionStage<Void> putTools(
-            Caller caller, VersionKey key, String tools, Runnable condition) {
+    /** Publishes the tools or resources of a version as long as {@code condition} holds. */
+    CompletionStage<Void> putPart(
+            Caller caller, String name, ConfigKey key, String text, Runnable condition) {
         return repeat(
                 ATTEMPTS_MAX,
                 () -> {
-                    Optional<Configuration> before = find(caller, key.tools());
+                    Optional<Configuration> before = find(caller, key);
                     condition.run();
-                    return put(caller, key.tools(), tools, before);
+                    return put(caller, key, text, before, metadata(name, false));
                 });
     }
 
+    /** Leaves out a name that the tables cannot hold, with which Nacos has no server either. */
+    private static ConfigMetadata metadata(String name, boolean isList) {
+        boolean hasNameTag = isList && isNameTag(NAME_TAG + name);
+        return new ConfigMetadata(
+                Optional.of(name).filter(app -> app.length() <= COLUMN_MAX),
+                Optional.of(hasNameTag ? List.of(MCP_TAG, NAME_TAG + name) : List.of(MCP_TAG)),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** Returns the metadata as the limits apply to it: a server's name may exceed a user's tag. */
+    static ConfigMetadata withoutServerName(ConfigMetadata metadata) {
+        return new ConfigMetadata(
+                metadata.app(),
+                metadata.tags()
+                        .map(
+                                tags ->
+                                        tags.stream()
+                                                .map(tag -> isNameTag(tag) ? NAME_TAG : tag)
+                                                .toList()),
+                metadata.desc(),
+                metadata.use(),
+                metadata.effect(),
+                metadata.schema());
+    }
+
+    private static boolean isNameTag(String tag) {
+        return tag.startsWith(NAME_TAG) && tag.length() <= COLUMN_MAX && !tag.contains(",");
+    }
+
     private CompletionStage<Void> put(
-            Caller caller, ConfigKey key, String text, Optional<Configuration> before) {
+            Caller caller,
+            ConfigKey key,
+            String text,
+            Optional<Configuration> before,
+            ConfigMetadata metadata) {
         String md5 = before.map(config -> config.content().md5()).orElse(ConfigContent.NO_MD5);
         return configs.publish(
                 caller,
@@ -150,15 +210,27 @@ final class McpStore {
                         text,
                         TYPE,
                         "",
-                        ConfigMetadata.NONE,
+                        metadata,
                         Optional.empty(),
                         Optional.of(new Expected(md5, true)),
                         ""));
     }
 
-    /** Removes description and tools of a version. */
-    CompletionStage<Void> remove(Caller caller, VersionKey key, Optional<String> toolsId) {
-        return configs.remove(caller, toolsId.map(key::tools).orElseGet(key::tools))
+    /** Removes description, tools and resources of a version. */
+    CompletionStage<Void> remove(
+            Caller caller, VersionKey key, Optional<McpSpecification> removed) {
+        Optional<ConfigKey> resources =
+                removed.flatMap(McpSpecification::resourcesId).map(key::resources);
+        return configs.remove(
+                        caller,
+                        removed.flatMap(McpSpecification::toolsId)
+                                .map(key::tools)
+                                .orElseGet(key::tools))
+                .thenCompose(
+                        _ ->
+                                resources.isPresent()
+                                        ? configs.remove(caller, resources.get())
+                                        : CompletableFuture.completedStage(null))
                 .thenCompose(_ -> configs.remove(caller, key.description()));
     }
 

@@ -1,6 +1,7 @@
 package dev.pharos.server.service;
 
 import dev.pharos.core.config.Configuration;
+import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.service.McpService.Publication;
@@ -19,11 +20,11 @@ import java.util.concurrent.CompletionStage;
 /**
  * Publishes and removes versions of MCP servers.
  *
- * <p>A version is published in this order: its description, its tools, its entry in the list of its
- * server. So readers see it once it is complete, and of two requests that publish the same version
- * at the same time, the one that comes second to the description is refused. A change of an
- * existing version that fails halfway leaves the new description with the former tools, until it is
- * repeated.
+ * <p>A version is published in this order: its description, its tools and resources, its entry in
+ * the list of its server. So readers see it once it is complete, and of two requests that publish
+ * the same version at the same time, the one that comes second to the description is refused. A
+ * change of an existing version that fails halfway leaves the new description with the former
+ * tools, until it is repeated.
  *
  * <p>Fails: every stage with {@code FaultException}. Thread: any; never blocks.
  */
@@ -67,6 +68,9 @@ final class McpVersionWriter {
     /** Fails: {@code FailedPrecondition} if another request publishes the same version now. */
     CompletionStage<Void> publish(Change change) {
         requireWrite(change.caller(), change.key());
+        if (change.publication().resources().isPresent()) {
+            access.requireWrite(change.caller(), change.key().resources());
+        }
         Optional<Configuration> before = store.find(change.caller(), change.key().description());
         McpSpecification complete =
                 complete(
@@ -109,6 +113,10 @@ final class McpVersionWriter {
                         .tools()
                         .map(_ -> change.key().tools().dataId())
                         .or(() -> before.flatMap(McpSpecification::toolsId)),
+                change.publication()
+                        .resources()
+                        .map(_ -> change.key().resources().dataId())
+                        .or(() -> before.flatMap(McpSpecification::resourcesId)),
                 sent.description());
     }
 
@@ -117,15 +125,15 @@ final class McpVersionWriter {
             Change change, McpSpecification complete, String md5) {
         Caller caller = change.caller();
         Publication publication = change.publication();
-        CompletionStage<Void> done = CompletableFuture.completedStage(null);
-        if (publication.tools().isPresent()) {
-            done =
-                    store.putTools(
-                            caller,
-                            change.key(),
-                            publication.tools().get(),
-                            () -> requireOwn(change, md5));
-        }
+        CompletionStage<Void> done =
+                putPart(change, change.key().tools(), publication.tools(), md5)
+                        .thenCompose(
+                                _ ->
+                                        putPart(
+                                                change,
+                                                change.key().resources(),
+                                                publication.resources(),
+                                                md5));
         if (complete.endpoints().isPresent() && publication.address().isPresent()) {
             done =
                     done.thenCompose(
@@ -146,8 +154,32 @@ final class McpVersionWriter {
                                 }));
     }
 
+    private CompletionStage<Void> putPart(
+            Change change, ConfigKey key, Optional<String> text, String md5) {
+        return text.isPresent()
+                ? store.putPart(
+                        change.caller(),
+                        change.sent().name(),
+                        key,
+                        text.get(),
+                        () -> requireOwn(change, md5))
+                : CompletableFuture.completedStage(null);
+    }
+
+    /**
+     * Fails: {@code FailedPrecondition}, thrown, if the id is that of a server with another name.
+     */
+    static void requireName(Optional<McpServer> known, String name) {
+        if (known.isPresent() && !known.get().name().equals(name)) {
+            throw new FaultException(
+                    new Fault.FailedPrecondition(
+                            "MCP server", name, "another server has the id " + known.get().id()));
+        }
+    }
+
     private static McpServer enlist(
             Change change, McpSpecification complete, Optional<McpServer> known) {
+        requireName(known, complete.name());
         return known.map(server -> server.with(complete, change.isLatest()))
                 .orElseGet(() -> McpServer.of(change.key().id(), complete));
     }
@@ -189,7 +221,7 @@ final class McpVersionWriter {
                 removed.flatMap(McpSpecification::endpoints)
                         .filter(one -> one.service().equals(own.service()))
                         .isPresent();
-        return store.remove(caller, key, removed.flatMap(McpSpecification::toolsId))
+        return store.remove(caller, key, removed)
                 .thenCompose(
                         _ ->
                                 hasOwn
@@ -201,6 +233,9 @@ final class McpVersionWriter {
         access.requireWrite(caller, key.list());
         access.requireWrite(caller, key.description());
         access.requireWrite(caller, key.tools());
+        store.specification(caller, key)
+                .flatMap(McpSpecification::resourcesId)
+                .ifPresent(id -> access.requireWrite(caller, key.resources(id)));
     }
 
     private static Fault busy(Change change) {

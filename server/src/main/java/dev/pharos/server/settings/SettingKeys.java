@@ -229,8 +229,9 @@ public final class SettingKeys {
             TLS.flag(
                     "nacos.remote.server.rpc.tls.compatibility",
                     true,
-                    "Clients without TLS may use the gRPC port and the HTTP ports too. "
-                            + "Switch it off when all clients use TLS.");
+                    "Clients without TLS may use the gRPC port and the HTTP ports too. Switch it"
+                        + " off when all clients use TLS. With server.ssl.client-auth=need, plain"
+                        + " HTTP is accepted only if true is set explicitly.");
     public static final SettingKey<String> GRPC_CERTIFICATE =
             TLS.text(
                     "nacos.remote.server.rpc.tls.certChainFile",
@@ -749,7 +750,7 @@ public final class SettingKeys {
                     "nacos.prometheus.metrics.enabled",
                     false,
                     "Serves the instances at /prometheus, for the HTTP service discovery of"
-                            + " Prometheus.");
+                            + " Prometheus. Where clients need a login, it takes HTTP Basic.");
 
     private static final SettingGroup GRPC = new SettingGroup("gRPC");
     public static final SettingKey<Long> GRPC_MESSAGE_MAX =

@@ -24,6 +24,11 @@ public final class Settings {
         return (T) values.getOrDefault(key, key.standard());
     }
 
+    /** Returns whether the setting was given, even if with its default value. */
+    public boolean isGiven(SettingKey<?> key) {
+        return values.containsKey(key);
+    }
+
     /**
      * Returns a memory limit: the value, or the declared part of the heap when it is 0.
      *

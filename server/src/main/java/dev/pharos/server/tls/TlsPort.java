@@ -11,6 +11,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
+import java.security.cert.CertificateException;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
@@ -29,6 +30,7 @@ public final class TlsPort implements AutoCloseable {
 
     private final CertificateWatcher certificates;
     private final boolean isPlainAllowed;
+    private final boolean trustsOwnChainOnly;
 
     /** Runs the signatures of handshakes, which would delay the other connections of a thread. */
     private final Executor tasks;
@@ -46,9 +48,10 @@ public final class TlsPort implements AutoCloseable {
         }
     }
 
-    private TlsPort(CertificateWatcher certificates, boolean isPlainAllowed, Executor tasks) {
+    private TlsPort(CertificateWatcher certificates, TlsSettings settings, Executor tasks) {
         this.certificates = certificates;
-        this.isPlainAllowed = isPlainAllowed;
+        this.isPlainAllowed = settings.isPlainAllowed();
+        this.trustsOwnChainOnly = settings.trust().isEmpty();
         this.tasks = tasks;
     }
 
@@ -62,16 +65,9 @@ public final class TlsPort implements AutoCloseable {
     public static TlsPort open(
             NodeRuntime runtime, TlsSettings settings, Protocol protocol, Findings findings)
             throws IOException {
-        if (settings.clients() == TlsSettings.ClientCertificate.NEED && settings.isPlainAllowed()) {
-            LOG.warn(
-                    "certificates are required of TLS clients, but others may use the port without"
-                            + " TLS: protocol={} (the setting that ends in tls.compatibility=false"
-                            + " stops that)",
-                    protocol.name);
-        }
         return new TlsPort(
                 CertificateWatcher.open(runtime, settings, protocol.name, findings),
-                settings.isPlainAllowed(),
+                settings,
                 runtime.tasks());
     }
 
@@ -162,10 +158,25 @@ public final class TlsPort implements AutoCloseable {
                                         LOG.info(
                                                 "TLS refused remote={} reason=\"{}\"",
                                                 channel.remoteAddress(),
-                                                done.cause().getMessage());
+                                                reason(done.cause()));
                                     }
                                 });
         return handler;
+    }
+
+    /** Nacos 3 accepts any certificate while no trusted ones are set, so its users expect that. */
+    private String reason(Throwable refusal) {
+        String message = String.valueOf(refusal.getMessage());
+        // A Java client sends none if no trusted one has signed its own.
+        boolean isOfClientCertificate =
+                refusal.getCause() instanceof CertificateException
+                        || message.contains("Empty client certificate chain");
+        return trustsOwnChainOnly && isOfClientCertificate
+                ? message
+                        + "; no trusted certificates are set (trustCollectionCertFile,"
+                        + " server.ssl.trust-certificate), so only those that this node's own chain"
+                        + " has signed are accepted"
+                : message;
     }
 
     /** Decides by the first bytes of a connection whether it is encrypted. */

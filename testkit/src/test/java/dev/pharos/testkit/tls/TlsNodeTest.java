@@ -13,6 +13,7 @@ import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.testkit.client.GrpcTestClient;
 import dev.pharos.testkit.cluster.FreePorts;
+import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.cluster.TestCertificate;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +23,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
@@ -134,14 +136,12 @@ final class TlsNodeTest {
         }
     }
 
-    /** Plain text stays possible until it is switched off, so that a fleet can be switched. */
     @Test
     void requiresCertificatesOfHttpClients() throws Exception {
         TestCertificate known = TestCertificate.in(folder.resolve("known"), "known");
         TestCertificate stranger = TestCertificate.in(folder.resolve("stranger"), "stranger");
         Settings strict =
                 settings()
-                        .with(SettingKeys.TLS_PLAIN, false)
                         .with(SettingKeys.HTTP_CLIENT_CERTIFICATE, "need")
                         .with(SettingKeys.HTTP_TRUST, known.chain().toString());
         try (NodeAssembly node = start(strict);
@@ -149,10 +149,50 @@ final class TlsNodeTest {
                 HttpClient wrong = client(certificate.client(stranger));
                 HttpClient right = client(certificate.client(known))) {
             assertThat(get(right, "https", node).statusCode()).isEqualTo(200);
+            assertThatThrownBy(() -> get(without, "http", node)).isInstanceOf(IOException.class);
             for (HttpClient refused : new HttpClient[] {without, wrong}) {
                 assertThatThrownBy(() -> get(refused, "https", node))
                         .isInstanceOf(IOException.class);
             }
+        }
+    }
+
+    @Test
+    void acceptsPlainHttpBesideCertificatesForASwitchOver() throws Exception {
+        Settings switching =
+                settings()
+                        .with(SettingKeys.HTTP_CLIENT_CERTIFICATE, "need")
+                        .with(SettingKeys.TLS_PLAIN, true);
+        try (NodeAssembly node = start(switching);
+                HttpClient without = client(certificate)) {
+            assertThat(get(without, "http", node).statusCode()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void logsWhyACertificateIsRefusedWithoutTrustedOnes() throws Exception {
+        TestCertificate stranger = TestCertificate.in(folder.resolve("stranger"), "stranger");
+        try (NodeProcess node =
+                NodeProcess.start(
+                        folder.resolve("node"),
+                        "--set=nacos.remote.server.rpc.tls.enableTls=true",
+                        "--set=nacos.remote.server.rpc.tls.mutualAuthEnable=true",
+                        "--set=nacos.remote.server.rpc.tls.certChainFile=" + certificate.chain(),
+                        "--set=nacos.remote.server.rpc.tls.certPrivateKey=" + certificate.key())) {
+            assertThat(node.output())
+                    .contains(
+                            "plain-text-accepted",
+                            "need no certificate",
+                            "set nacos.remote.server.rpc.tls.compatibility=false");
+            int port = URI.create("//" + node.address()).getPort() + 1000;
+            assertThatThrownBy(
+                            () ->
+                                    GrpcTestClient.openEncrypted(
+                                            port, IP, certificate.chain(), stranger))
+                    .hasMessageContaining("UNAVAILABLE");
+            Path log = node.folder().resolve("data/logs/nacos.log");
+            Awaitility.await()
+                    .until(() -> Files.readString(log).contains("no trusted certificates are set"));
         }
     }
 

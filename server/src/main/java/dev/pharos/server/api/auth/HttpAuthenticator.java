@@ -14,6 +14,7 @@ import dev.pharos.server.service.AccessWriter;
 import dev.pharos.server.service.LoginService;
 import dev.pharos.server.spi.Caller;
 import java.security.MessageDigest;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,8 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Recognizes callers by a token, in the header {@code Authorization} or {@code accessToken} or in
- * the parameter {@code accessToken}; by a user name and password in the parameters; or by the
- * configured identity of a server.
+ * the parameter {@code accessToken}; by a user name and password in the parameters, or at {@code
+ * /prometheus} by HTTP Basic; or by the configured identity of a server.
  *
  * <p>Source: auth.md §3 of the reference.
  */
@@ -37,6 +38,10 @@ public final class HttpAuthenticator implements Authenticator {
     private final Services services;
     private final Settings settings;
     private final AccessRules rules;
+
+    /** Path for Prometheus, which cannot renew a token. */
+    private final String discovery;
+
     private final Map<Route, Decision> decisions = new ConcurrentHashMap<>();
 
     /** Use cases that this class needs. */
@@ -93,6 +98,7 @@ public final class HttpAuthenticator implements Authenticator {
         this.services = services;
         this.settings = settings;
         this.rules = new AccessRules(context);
+        this.discovery = context + "/prometheus";
     }
 
     @Override
@@ -109,15 +115,48 @@ public final class HttpAuthenticator implements Authenticator {
         if (isServer(call)) {
             return CompletableFuture.completedStage(Caller.SERVER);
         }
-        Optional<String> user = call.parameter("username");
-        Optional<String> password = call.parameter("password");
-        if (user.isEmpty() || password.isEmpty() || rules.gate(route) == Gate.ACCOUNTS) {
+        Optional<Credentials> sent =
+                route.path().startsWith(discovery)
+                        ? Credentials.basic(call).or(() -> Credentials.parameters(call))
+                        : Credentials.parameters(call);
+        if (sent.isEmpty() || rules.gate(route) == Gate.ACCOUNTS) {
             throw new FaultException(new Fault.Unauthenticated("user not found: log in first"));
         }
         String ip = call.remote().getAddress().getHostAddress();
         return services.logins()
-                .check(ip, user.get(), password.get())
+                .check(ip, sent.get().user(), sent.get().password())
                 .thenApply(found -> checked(decision, found.name(), route));
+    }
+
+    private record Credentials(String user, String password) {
+        private static final String BASIC = "Basic ";
+
+        static Optional<Credentials> parameters(HttpCall call) {
+            return call.parameter("username")
+                    .flatMap(
+                            user ->
+                                    call.parameter("password")
+                                            .map(password -> new Credentials(user, password)));
+        }
+
+        /** Source: RFC 7617. */
+        static Optional<Credentials> basic(HttpCall call) {
+            return call.header("Authorization")
+                    .filter(value -> value.regionMatches(true, 0, BASIC, 0, BASIC.length()))
+                    .flatMap(value -> decode(value.substring(BASIC.length()).strip()));
+        }
+
+        private static Optional<Credentials> decode(String base64) {
+            try {
+                String[] parts =
+                        new String(Base64.getDecoder().decode(base64), UTF_8).split(":", 2);
+                return parts.length == 2
+                        ? Optional.of(new Credentials(parts[0], parts[1]))
+                        : Optional.empty();
+            } catch (IllegalArgumentException _) {
+                return Optional.empty();
+            }
+        }
     }
 
     private Decision decide(Route route) {

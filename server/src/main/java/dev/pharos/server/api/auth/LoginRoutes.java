@@ -19,7 +19,9 @@ import java.util.concurrent.CompletionStage;
  * Logins of all API generations.
  *
  * <p>Where clients need no login, the paths of v1 accept any user and password, because several
- * SDKs do not work without a token. The token that they get then stands for no login.
+ * SDKs do not work without a token. The token that they get then stands for no login. The path of
+ * v3 does so for the Java SDK alone, which would else repeat its login for ever, and cost a hash
+ * each time; people and scripts learn there whether a password is right.
  *
  * <p>Source: auth.md §2 of the reference, golden 61-auth-v1/login.
  */
@@ -46,7 +48,17 @@ final class LoginRoutes {
     /** Returns the routes of v3. {@code root} ends in {@code /v3/auth}. */
     List<Route> v3(String root) {
         return List.of(
-                prompt("POST", root + "/user/login", this::login).taking("username*, password*"));
+                prompt(
+                                "POST",
+                                root + "/user/login",
+                                call -> isJavaSdk(call) ? loginOfClient(call) : login(call))
+                        .taking("username*, password*"));
+    }
+
+    /** The SDK logs in without headers of its own. Source: HttpLoginProcessor of Nacos 3.0.3. */
+    private static boolean isJavaSdk(HttpCall call) {
+        String agent = call.header("User-Agent").orElse("");
+        return agent.startsWith("Java/") || agent.startsWith("Nacos-Java-Client");
     }
 
     private CompletionStage<HttpResponse> login(HttpCall call) {

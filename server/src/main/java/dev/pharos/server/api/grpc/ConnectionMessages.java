@@ -22,13 +22,15 @@ final class ConnectionMessages {
             constant(
                     "HealthCheckResponse", "{\"resultCode\":200,\"errorCode\":0,\"success\":true}");
 
-    /** Contains only the abilities of this server; clients take a missing one for unsupported. */
+    /** Names what this server lacks too: clients take a missing ability for unknown, and try it. */
     static final Payload SETUP_ACK =
             constant(
                     "SetupAckRequest",
                     "{\"headers\":{},\"abilityTable\":"
                             + "{\"supportPersistentInstanceByGrpc\":true,"
-                            + "\"fuzzyWatch\":true,\"mcp\":true},"
+                            + "\"fuzzyWatch\":true,\"mcp\":true,\"mcpDraftRelease\":false,"
+                            + "\"lock\":false,\"agent\":false,\"agentCardV1\":false,"
+                            + "\"radV1\":false,\"radWatchV1\":false},"
                             + "\"module\":\"internal\"}");
 
     static final Payload DETECTION =

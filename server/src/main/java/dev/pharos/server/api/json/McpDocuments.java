@@ -31,6 +31,7 @@ public final class McpDocuments implements McpFormat {
     private static final String RELEASE_DATE = "release_date";
     private static final String SERVICE = "serviceRef";
     private static final String TOOLS_ID = "toolsDescriptionRef";
+    private static final String RESOURCES_ID = "resourceDescriptionRef";
 
     /** Members that are no part of a description, because they follow from others. */
     private static final Set<String> DERIVED =
@@ -45,6 +46,8 @@ public final class McpDocuments implements McpFormat {
                     "allVersions",
                     TOOLS_ID,
                     "toolSpec",
+                    RESOURCES_ID,
+                    "resourceSpec",
                     "backendEndpoints",
                     "frontendEndpoints");
 
@@ -90,6 +93,7 @@ public final class McpDocuments implements McpFormat {
                                 isRemote(json),
                                 endpoints(namespace, json),
                                 json.text(TOOLS_ID),
+                                json.text(RESOURCES_ID).filter(id -> !id.isBlank()),
                                 description(json).json()));
     }
 
@@ -116,6 +120,7 @@ public final class McpDocuments implements McpFormat {
                             members.put(REMOTE, new JsonObject(remote));
                         });
         specification.toolsId().ifPresent(tools -> members.put(TOOLS_ID, tools));
+        specification.resourcesId().ifPresent(resources -> members.put(RESOURCES_ID, resources));
         return new JsonObject(members).json();
     }
 

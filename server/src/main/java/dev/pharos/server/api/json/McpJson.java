@@ -11,8 +11,10 @@ import dev.pharos.server.service.McpSpecification.Endpoints;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,10 @@ public final class McpJson {
     private static final String CAPABILITIES = "capabilities";
     private static final String ENABLED = "enabled";
     private static final int PORT_MAX = 65_535;
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
+    private static final Pattern UUID =
+            Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     /** Members that every response has, if only as null. */
     private static final List<String> SHOWN =
@@ -38,7 +44,10 @@ public final class McpJson {
 
     /** Parts of a request that publishes a version. */
     public record Sent(
-            JsonObject server, Optional<JsonObject> tools, Optional<JsonObject> endpoint) {}
+            JsonObject server,
+            Optional<JsonObject> tools,
+            Optional<JsonObject> resources,
+            Optional<JsonObject> endpoint) {}
 
     private McpJson() {}
 
@@ -67,14 +76,17 @@ public final class McpJson {
                                                         data.text("transportProtocol", ""))
                                                 : service(namespace, data));
         return new McpService.Publication(
+                server.scalar(McpDocuments.ID).filter(UUID.asMatchPredicate()),
                 new McpSpecification(
                         name,
                         new McpServer.Version(number, ""),
                         McpDocuments.isRemote(server),
                         endpoints.or(() -> McpDocuments.endpoints(namespace, server)),
                         Optional.empty(),
+                        Optional.empty(),
                         description(sent)),
                 sent.tools().map(JsonObject::json),
+                sent.resources().map(JsonObject::json),
                 address);
     }
 
@@ -123,7 +135,9 @@ public final class McpJson {
         return value;
     }
 
-    /** A server with tools has that capability, whether or not its publisher says so. */
+    /**
+     * A server with tools or resources has that capability, whether or not its publisher says so.
+     */
     private static String description(Sent sent) {
         Map<String, @Nullable Object> members =
                 new LinkedHashMap<>(McpDocuments.description(sent.server()).members());
@@ -132,6 +146,16 @@ public final class McpJson {
                 sent.tools().filter(tools -> !tools.objects("tools").isEmpty()).isPresent();
         if (hasTools && !capabilities.contains("TOOL")) {
             capabilities.add("TOOL");
+        }
+        boolean hasResources =
+                sent.resources()
+                        .filter(
+                                all ->
+                                        !all.objects("resources").isEmpty()
+                                                || !all.objects("resourceTemplates").isEmpty())
+                        .isPresent();
+        if (hasResources && !capabilities.contains("RESOURCE")) {
+            capabilities.add("RESOURCE");
         }
         members.put(CAPABILITIES, capabilities);
         members.put(ENABLED, sent.server().flag(ENABLED, true));
@@ -162,6 +186,9 @@ public final class McpJson {
         members.put("backendEndpoints", remote.map(one -> backends(detail, one)).orElse(null));
         members.put("frontendEndpoints", remote.map(one -> frontends(detail, one)).orElse(null));
         members.put("toolSpec", detail.tools().flatMap(McpDocuments::parse).orElse(null));
+        detail.resources()
+                .flatMap(McpDocuments::parse)
+                .ifPresent(resources -> members.put("resourceSpec", resources));
         members.put("allVersions", McpDocuments.versions(detail.server()));
         members.put("namespaceId", detail.namespace().id());
         return new JsonObject(members);
@@ -191,7 +218,7 @@ public final class McpJson {
                         .map(Endpoints::transport)
                         .filter(one -> !one.isBlank())
                         .orElse("http");
-        return detail.instances().stream()
+        return detail.specification().endpoints().map(detail.instances()).orElse(List.of()).stream()
                 .map(
                         instance ->
                                 endpoint(
@@ -202,31 +229,58 @@ public final class McpJson {
                 .toList();
     }
 
-    /** Returns the addresses that the publisher names for clients, such as those of a gateway. */
+    /**
+     * Returns the addresses that the publisher names for clients, such as those of a gateway.
+     * Source: McpServerOperationService of Nacos 3.0.3.
+     */
     private static List<JsonObject> frontends(McpService.Detail detail, JsonObject remote) {
         List<JsonObject> endpoints = new ArrayList<>();
         for (JsonObject config : remote.objects("frontEndpointConfigList")) {
-            String protocol = config.text("protocol", "http");
-            String path = config.text("path", "");
-            if (config.text("endpointType", "").equalsIgnoreCase("DIRECT")) {
-                String address = config.scalar("endpointData").orElse("");
-                int colon = address.lastIndexOf(':');
-                boolean hasPort = address.substring(colon + 1).matches("[0-9]{1,5}");
-                endpoints.add(
-                        endpoint(
-                                protocol,
-                                hasPort && colon > 0 ? address.substring(0, colon) : address,
-                                hasPort ? Integer.parseInt(address.substring(colon + 1)) : 0,
-                                path));
-            } else {
-                detail.instances()
-                        .forEach(
-                                one ->
-                                        endpoints.add(
-                                                endpoint(protocol, one.ip(), one.port(), path)));
+            switch (config.text("endpointType", "").toUpperCase(Locale.ROOT)) {
+                case "DIRECT" -> endpoints.add(directFrontend(config));
+                case "REF" -> {
+                    if (config.members().get("endpointData") instanceof JsonObject service) {
+                        detail.instances()
+                                .apply(McpDocuments.service(detail.namespace(), service))
+                                .forEach(
+                                        one ->
+                                                endpoints.add(
+                                                        frontend(config, one.ip(), one.port())));
+                    }
+                }
+                default -> endpoints.addAll(backends(detail, remote));
             }
         }
         return endpoints;
+    }
+
+    private static JsonObject directFrontend(JsonObject config) {
+        String address = config.scalar("endpointData").orElse("");
+        int colon = address.lastIndexOf(':');
+        if (address.matches("(\\[.*]|[^:]+):[0-9]{1,5}")) {
+            return frontend(
+                    config,
+                    address.substring(0, colon),
+                    Integer.parseInt(address.substring(colon + 1)));
+        }
+        return frontend(
+                config,
+                address,
+                config.text("protocol", "http").equalsIgnoreCase("http") ? HTTP_PORT : HTTPS_PORT);
+    }
+
+    private static JsonObject frontend(JsonObject config, String address, int port) {
+        Map<String, @Nullable Object> members =
+                new LinkedHashMap<>(
+                        endpoint(
+                                        config.text("protocol", "http"),
+                                        address,
+                                        port,
+                                        config.text("path", ""))
+                                .members());
+        Optional.ofNullable(config.members().get("headers"))
+                .ifPresent(headers -> members.put("headers", headers));
+        return new JsonObject(members);
     }
 
     private static JsonObject endpoint(String protocol, String address, int port, String path) {

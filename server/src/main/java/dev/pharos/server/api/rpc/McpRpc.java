@@ -43,7 +43,9 @@ final class McpRpc {
     private CompletionStage<Payload> query(RpcCall call) {
         McpService.Detail found =
                 servers.detail(call.caller(), reference(call), text(call.json(), "version"));
-        int length = found.tools().map(String::length).orElse(0);
+        int length =
+                found.tools().map(String::length).orElse(0)
+                        + found.resources().map(String::length).orElse(0);
         return length <= Payload.SMALL_BYTES
                 ? CompletableFuture.completedStage(detail(call, found))
                 : CompletableFuture.supplyAsync(() -> detail(call, found), encoder);
@@ -65,6 +67,7 @@ final class McpRpc {
                                 .object("serverSpecification")
                                 .orElseThrow(() -> missing("serverSpecification")),
                         call.json().object("toolSpecification"),
+                        call.json().object("resourceSpecification"),
                         call.json().object("endpointSpecification"));
         Namespace namespace = namespace(call);
         return servers.release(call.caller(), namespace, McpJson.publication(namespace, sent))

@@ -35,6 +35,8 @@ final class ArchiveMetadata {
     /** Fits the longest value with all its escapes. The parser holds a line four times over. */
     private static final int LINE_MAX = 1 << 18;
 
+    private static final int MEMBERS_MAX = 32;
+
     private final Iterator<Event> events;
     private Event event;
 
@@ -105,6 +107,9 @@ final class ArchiveMetadata {
         require(Event.ID.SequenceStart, start);
         List<Map<String, String>> items = new ArrayList<>();
         while (!skip(Event.ID.SequenceEnd)) {
+            if (items.size() == ArchiveReader.FILES_MAX) {
+                throw unexpected("at most " + ArchiveReader.FILES_MAX + " configurations");
+            }
             items.add(members());
         }
         require(Event.ID.MappingEnd, "nothing behind the list");
@@ -124,7 +129,13 @@ final class ArchiveMetadata {
             if (members.containsKey(name)) {
                 throw unexpected(name + " only once");
             }
-            value().ifPresent(value -> members.put(name, value));
+            String value = value().orElse(null);
+            if (members.size() == MEMBERS_MAX || (value != null && value.length() > LINE_MAX)) {
+                throw invalid("fewer or shorter values for the configuration" + place);
+            }
+            if (value != null) {
+                members.put(name, value);
+            }
         }
         for (String name : List.of("group", "dataId")) {
             if (members.getOrDefault(name, "").isBlank()) {
@@ -139,11 +150,12 @@ final class ArchiveMetadata {
         if (!skip(Event.ID.SequenceStart)) {
             return scalar("a text");
         }
-        List<String> parts = new ArrayList<>();
+        StringBuilder parts = new StringBuilder();
         while (!skip(Event.ID.SequenceEnd)) {
-            scalar("a text").ifPresent(parts::add);
+            scalar("a text")
+                    .ifPresent(part -> parts.append(parts.isEmpty() ? "" : ",").append(part));
         }
-        return Optional.of(String.join(",", parts));
+        return Optional.of(parts.toString());
     }
 
     private Optional<String> scalar(String expected) {

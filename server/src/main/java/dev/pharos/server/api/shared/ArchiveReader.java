@@ -7,11 +7,12 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.text.CommaList;
 import dev.pharos.core.text.TextEncoding;
-import dev.pharos.core.text.TextLines;
 import dev.pharos.server.api.shared.FileRemark.Kind;
 import dev.pharos.server.api.shared.ZipReader.PackedFile;
 import dev.pharos.server.service.ConfigImportService.Entry;
 import dev.pharos.server.service.ConfigTypes;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -31,10 +32,13 @@ import java.util.zip.ZipException;
  * on Windows or macOS. Each file becomes an entry or gets a remark.
  */
 final class ArchiveReader {
-    private static final int FILES_MAX = 100_000;
+    static final int FILES_MAX = 100_000;
 
     /** Part of the heap that the contents of one archive may take. */
     private static final int HEAP_SHARE = 6;
+
+    /** A shorter text with zero bytes tells too little about its encoding. */
+    private static final int UTF16_MIN_BYTES = 8;
 
     private static final int BYTES_MIN = 16 << 20;
     private static final int BYTES_MAX = 1 << 30;
@@ -47,7 +51,12 @@ final class ArchiveReader {
                             + "|(~|\\.sw[op])$",
                     Pattern.CASE_INSENSITIVE);
 
+    /** Parsed metadata takes several times the memory of its text. */
+    private static final int METADATA_SHARE = 4;
+
     private final ZipReader zip;
+    private final int unpackedMaxBytes;
+    private final int contentMaxBytes;
 
     /** Files that are not dealt with yet. A zip may have several with one name. */
     private final Map<String, List<PackedFile>> files = new LinkedHashMap<>();
@@ -58,22 +67,24 @@ final class ArchiveReader {
     /** Contents of an archive. */
     record Contents(List<Entry> entries, List<FileRemark> remarks) {}
 
-    private ArchiveReader(ZipReader zip) {
-        this.zip = zip;
+    private ArchiveReader(byte[] archive, int contentMaxBytes) {
+        this.unpackedMaxBytes =
+                Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_SHARE, BYTES_MIN, BYTES_MAX);
+        this.contentMaxBytes = contentMaxBytes;
+        this.zip = new ZipReader(archive, FILES_MAX, unpackedMaxBytes);
         for (PackedFile file : zip.files()) {
             files.computeIfAbsent(file.name(), _ -> new ArrayList<>()).add(file);
         }
     }
 
     /**
-     * Reads an archive.
+     * Reads an archive. A file that is too large for a content is not unpacked.
      *
      * <p>Fails: {@code TooLarge}, before anything is unpacked; {@code Invalid} for a damaged zip,
      * and for metadata that cannot be read.
      */
-    static Contents read(byte[] archive) {
-        int limit = Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_SHARE, BYTES_MIN, BYTES_MAX);
-        return new ArchiveReader(new ZipReader(archive, FILES_MAX, limit)).contents();
+    static Contents read(byte[] archive, int contentMaxBytes) {
+        return new ArchiveReader(archive, contentMaxBytes).contents();
     }
 
     private Contents contents() {
@@ -137,7 +148,9 @@ final class ArchiveReader {
             if (found.size() > 1) {
                 throw new ZipException("it is in the zip more than once");
             }
-            return TextLines.of(zip.unpack(found.getFirst())).text();
+            byte[] bytes = zip.unpack(found.getFirst(), unpackedMaxBytes / METADATA_SHARE);
+            return TextEncoding.withoutMark(
+                    utf8(bytes).orElseGet(() -> new String(bytes, TextEncoding.detect(bytes))));
         } catch (ZipException e) {
             throw new FaultException(
                     new Fault.Invalid(name, "unreadable", "a text; " + e.getMessage()));
@@ -200,7 +213,7 @@ final class ArchiveReader {
 
     private static Map<String, String> applications(String lines) {
         Map<String, String> applications = new HashMap<>();
-        for (String line : lines.lines().toList()) {
+        for (String line : lines.lines().filter(one -> !one.isBlank()).limit(FILES_MAX).toList()) {
             int equals = line.indexOf('=');
             if (equals > 0) {
                 applications.put(
@@ -257,19 +270,15 @@ final class ArchiveReader {
 
     /** Returns the text of a file. Its line ends stay, as they may be meant. */
     private String text(PackedFile file, boolean keepsMark) throws ZipException {
-        byte[] bytes = zip.unpack(file);
-        Charset encoding = TextEncoding.detect(bytes);
-        // Latin text in UTF-16 is valid UTF-8 too, with many zero bytes.
-        Optional<String> utf8 =
-                TextEncoding.utf8(bytes)
-                        .filter(
-                                _ ->
-                                        encoding.equals(UTF_8)
-                                                || bytes.length % 2 != 0
-                                                || bytes.length < 8);
+        byte[] bytes = zip.unpack(file, contentMaxBytes);
+        Optional<String> utf8 = utf8(bytes);
+        Charset encoding =
+                utf8.isPresent()
+                        ? UTF_8
+                        : TextEncoding.recommend(bytes).orElseThrow(ArchiveReader::noText);
         String decoded = utf8.orElseGet(() -> new String(bytes, encoding));
-        if (utf8.isEmpty() && (TextEncoding.recommend(bytes).isEmpty() || decoded.contains("\0"))) {
-            throw new ZipException("it is no text in a known encoding; save it in UTF-8");
+        if (utf8.isEmpty() && decoded.contains("\0")) {
+            throw noText();
         }
         String text = keepsMark ? decoded : TextEncoding.withoutMark(decoded);
         if (utf8.isEmpty()) {
@@ -278,6 +287,24 @@ final class ArchiveReader {
             remark(Kind.CONVERTED, file.name(), "its byte-order mark was removed");
         }
         return text;
+    }
+
+    private static ZipException noText() {
+        return new ZipException("it is no text in a known encoding; save it in UTF-8");
+    }
+
+    /** Decodes UTF-8. Latin text in UTF-16 is valid UTF-8 too, but has many zero bytes. */
+    private static Optional<String> utf8(byte[] bytes) {
+        try {
+            String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            boolean mayBeUtf16 =
+                    bytes.length % 2 == 0 && bytes.length >= UTF16_MIN_BYTES && text.contains("\0");
+            return mayBeUtf16 && !TextEncoding.detect(bytes).equals(UTF_8)
+                    ? Optional.empty()
+                    : Optional.of(text);
+        } catch (CharacterCodingException _) {
+            return Optional.empty();
+        }
     }
 
     private void remark(Kind kind, String name, String reason) {

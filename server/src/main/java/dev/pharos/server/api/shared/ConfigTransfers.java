@@ -126,7 +126,8 @@ public final class ConfigTransfers {
             return TransferOutcome.empty(List.of());
         }
         try {
-            ArchiveReader.Contents contents = ArchiveReader.read(file.get().content());
+            ArchiveReader.Contents contents =
+                    ArchiveReader.read(file.get().content(), configs.contentMaxBytes());
             return contents.entries().isEmpty()
                     ? TransferOutcome.empty(contents.remarks())
                     : TransferOutcome.of(

@@ -37,7 +37,7 @@ public final class NamespaceManagementRoutes {
      *
      * @param existing the code for a namespace that cannot be created because it exists
      * @param newId the parameter with the id of a new namespace
-     * @param isIdRequired whether a new namespace needs an id; else it gets a random one
+     * @param isIdRequired whether that parameter must be there; a blank id means a random one
      */
     public record ApiVariant(
             NamespaceJson namespaceJson, ResultCode existing, String newId, boolean isIdRequired) {}
@@ -104,10 +104,11 @@ public final class NamespaceManagementRoutes {
 
     private CompletionStage<HttpResponse> create(HttpCall call) {
         RequestFields fields = new RequestFields(call);
-        String id =
-                variant.isIdRequired()
-                        ? fields.required(variant.newId())
-                        : fields.text(variant.newId(), "");
+        if (variant.isIdRequired() && call.parameter(variant.newId()).isEmpty()) {
+            throw new FaultException(
+                    new Fault.Invalid(variant.newId(), "", "an id, which may be blank"));
+        }
+        String id = fields.text(variant.newId(), "");
         if (!id.isEmpty()) {
             AllowedCharacters.WORD
                     .expected(id, ID_MAX)

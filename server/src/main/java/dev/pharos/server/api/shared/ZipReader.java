@@ -106,7 +106,7 @@ final class ZipReader {
     }
 
     /** Returns the content of a file. Fails: with the reason, in words for people. */
-    byte[] unpack(PackedFile file) throws ZipException {
+    byte[] unpack(PackedFile file, long maxBytes) throws ZipException {
         int header = file.header();
         int method = u16(header + 10);
         if ((u16(header + 8) & ENCRYPTED_FLAG) != 0) {
@@ -116,6 +116,10 @@ final class ZipReader {
             throw new ZipException("it is packed by method " + method + "; zip it with Deflate");
         }
         Extent extent = extent(header);
+        if (extent.size() > maxBytes) {
+            throw new ZipException(
+                    new Fault.TooLarge("its size in bytes", extent.size(), maxBytes).message());
+        }
         byte[] content = new byte[(int) extent.size()];
         try (Inflater inflater = new Inflater(true)) {
             int local = Math.toIntExact(extent.offset());

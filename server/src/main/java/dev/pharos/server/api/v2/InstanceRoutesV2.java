@@ -49,7 +49,7 @@ final class InstanceRoutesV2 {
                 prompt("PATCH", base + "/instance", this::patch)
                         .taking(
                                 "serviceName* with its group, ip*, port*, weight*, enabled*,"
-                                        + " metadata*, namespaceId, clusterName"),
+                                        + " metadata*, namespaceId, cluster"),
                 prompt("PUT", base + "/instance/beat", this::beat)
                         .taking("serviceName* with its group, ip, port, clusterName, beat"),
                 prompt("GET", base + STATUSES + "*", this::statuses));
@@ -90,10 +90,14 @@ final class InstanceRoutesV2 {
         RequestFields fields = new RequestFields(call);
         fields.required("enabled");
         fields.required("weight");
+        Instance.Address address = fields.address();
         AdjustOverride change =
                 new AdjustOverride(
                         grouped(fields),
-                        fields.address(),
+                        new Instance.Address(
+                                address.ip(),
+                                address.port(),
+                                fields.text("cluster", address.cluster())),
                         Optional.of(fields.flag("enabled", true)),
                         Optional.of(fields.values().decimal("weight", 1)),
                         Optional.of(MetadataParser.parse(fields.required("metadata"))));

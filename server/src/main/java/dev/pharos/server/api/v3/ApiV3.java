@@ -29,6 +29,7 @@ public final class ApiV3 {
                                 configs.admin(operators + "/cs"),
                                 naming.client(base + "/client/ns"),
                                 configs.client(base + "/client/cs"),
+                                List.of(McpRoutes.capabilities(base + "/client/ai/capabilities")),
                                 console(base))
                         .flatMap(List::stream)
                         .toList();

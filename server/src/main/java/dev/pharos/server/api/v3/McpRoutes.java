@@ -11,6 +11,7 @@ import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.Route;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.McpJson;
 import dev.pharos.server.api.json.NameExpression;
 import dev.pharos.server.api.shared.RequestFields;
@@ -21,13 +22,15 @@ import dev.pharos.server.service.Page;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** {@code ai/mcp}: the registry of MCP servers. */
 final class McpRoutes {
     private static final String ONE = "mcpId or mcpName*, namespaceId, version";
     private static final String SENT =
-            "serverSpecification*, toolSpecification, endpointSpecification, namespaceId";
+            "serverSpecification*, toolSpecification, resourceSpecification,"
+                    + " endpointSpecification, namespaceId";
 
     private final McpService servers;
 
@@ -45,6 +48,19 @@ final class McpRoutes {
                 prompt("POST", path, this::create).taking(SENT),
                 prompt("PUT", path, this::update).taking(SENT + ", mcpId, latest"),
                 prompt("DELETE", path, this::remove).taking(ONE));
+    }
+
+    /**
+     * Returns the route that tells clients 3.3 which of their AI functions work over HTTP. None
+     * does; they reach MCP servers over gRPC.
+     */
+    static Route capabilities(String path) {
+        List<String> lacking = List.of("radV1", "mcp", "skill", "prompt", "agentSpec");
+        Consumer<JsonWriter> flags = json -> lacking.forEach(name -> json.flag(name, false));
+        HttpResponse answer =
+                Results.object(
+                        json -> json.number("schemaVersion", 1).object("capabilities", flags));
+        return prompt("GET", path, _ -> completedStage(answer));
     }
 
     private CompletionStage<HttpResponse> list(HttpCall call) {
@@ -107,6 +123,7 @@ final class McpRoutes {
                 new McpJson.Sent(
                         specification(fields),
                         object(fields, "toolSpecification"),
+                        object(fields, "resourceSpecification"),
                         object(fields, "endpointSpecification")));
     }
 

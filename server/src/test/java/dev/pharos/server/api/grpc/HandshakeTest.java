@@ -51,7 +51,9 @@ final class HandshakeTest {
                 .isEqualTo(
                         "{\"headers\":{},"
                                 + "\"abilityTable\":{\"supportPersistentInstanceByGrpc\":true,"
-                                + "\"fuzzyWatch\":true,\"mcp\":true},"
+                                + "\"fuzzyWatch\":true,\"mcp\":true,\"mcpDraftRelease\":false,"
+                                + "\"lock\":false,\"agent\":false,\"agentCardV1\":false,"
+                                + "\"radV1\":false,\"radWatchV1\":false},"
                                 + "\"module\":\"internal\"}");
         assertThat(handler.only().abilities()).contains(Map.of("fuzzyWatch", true, "lock", false));
         assertThat(handler.only().namespace()).isEmpty();

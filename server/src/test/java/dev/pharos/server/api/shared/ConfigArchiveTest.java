@@ -46,7 +46,7 @@ final class ConfigArchiveTest {
                         config("..", "...", "dots", "text", ""),
                         config("G", "数据:1", "汉字\r\n", "properties", "yes"));
         for (boolean isSecondForm : new boolean[] {true, false}) {
-            ArchiveReader.Contents contents = ArchiveReader.read(write(configs, isSecondForm));
+            ArchiveReader.Contents contents = read(write(configs, isSecondForm));
             assertThat(contents.remarks()).isEmpty();
             assertThat(contents.entries())
                     .extracting(Entry::group, Entry::dataId, Entry::text)
@@ -60,7 +60,7 @@ final class ConfigArchiveTest {
     @Test
     void secondFormKeepsTypeApplicationAndDescription() throws Exception {
         Configuration config = config("G", "d", "x", "toml", "it's: \"quoted\"\n# 100%");
-        Entry read = ArchiveReader.read(write(List.of(config), true)).entries().getFirst();
+        Entry read = read(write(List.of(config), true)).entries().getFirst();
         assertThat(read.type()).isEqualTo("toml");
         assertThat(read.metadata().app()).contains("shop");
         assertThat(read.metadata().desc()).contains("it's: \"quoted\"\n# 100%");
@@ -101,15 +101,7 @@ final class ConfigArchiveTest {
                 """
                         .replace("  -\n    dataId", "  - dataId");
         ArchiveReader.Contents contents =
-                ArchiveReader.read(
-                        zip(
-                                Map.of(
-                                        "G/a.properties",
-                                        "a=1",
-                                        "G/b.json",
-                                        "{}",
-                                        ".metadata.yml",
-                                        yaml)));
+                read(zip(Map.of("G/a.properties", "a=1", "G/b.json", "{}", ".metadata.yml", yaml)));
         assertThat(contents.entries())
                 .extracting(Entry::dataId, Entry::type, entry -> entry.metadata().desc().orElse(""))
                 .containsExactly(
@@ -124,7 +116,7 @@ final class ConfigArchiveTest {
     @Test
     void namesFilesThatAreNoConfigurations() throws Exception {
         ArchiveReader.Contents contents =
-                ArchiveReader.read(zip(Map.of("root", "x", "G/a", "a", "G/deep/b", "b")));
+                read(zip(Map.of("root", "x", "G/a", "a", "G/deep/b", "b")));
         assertThat(contents.entries()).extracting(Entry::dataId).containsExactly("a");
         assertThat(contents.remarks())
                 .extracting(FileRemark::name)
@@ -134,7 +126,7 @@ final class ConfigArchiveTest {
     @Test
     void refusesBrokenMetadataWithItsPlace() throws Exception {
         byte[] archive = zip(Map.of("G/a", "a", ".metadata.yml", "metadata:\n- group: G\n  {"));
-        assertThatThrownBy(() -> ArchiveReader.read(archive))
+        assertThatThrownBy(() -> read(archive))
                 .hasMessageStartingWith(".metadata.yml: unreadable")
                 .hasMessageContaining("line 3");
     }
@@ -151,7 +143,7 @@ final class ConfigArchiveTest {
                 zip.write(zeros);
             }
         }
-        assertThatThrownBy(() -> ArchiveReader.read(bytes.toByteArray()))
+        assertThatThrownBy(() -> read(bytes.toByteArray()))
                 .hasMessageStartingWith("unpacked file in bytes: ");
     }
 
@@ -178,7 +170,7 @@ final class ConfigArchiveTest {
             })
     void keepsAnyDescription(String desc) throws Exception {
         byte[] archive = write(List.of(config("007", "true", "\uFEFFx\r\n", "text", desc)), true);
-        Entry read = ArchiveReader.read(archive).entries().getFirst();
+        Entry read = read(archive).entries().getFirst();
         assertThat(read.metadata().desc()).contains(desc);
         assertThat(List.of(read.group(), read.dataId(), read.text()))
                 .containsExactly("007", "true", "\uFEFFx\r\n");
@@ -189,8 +181,7 @@ final class ConfigArchiveTest {
     void keepsCharactersOfTwoCodeUnits() throws Exception {
         String desc = "a🚀".repeat(3000);
         byte[] archive = write(List.of(config("G", "d", "x", "text", desc)), true);
-        assertThat(ArchiveReader.read(archive).entries().getFirst().metadata().desc())
-                .contains(desc);
+        assertThat(read(archive).entries().getFirst().metadata().desc()).contains(desc);
     }
 
     @ParameterizedTest
@@ -226,7 +217,7 @@ final class ConfigArchiveTest {
                         "\uFEFF---\r\nmetadata:\r\n  - {group: G, dataId: " + dataId + "}\r\n";
                 files.put(raw.apply(".metadata.yml"), yaml.getBytes(UTF_16LE));
             }
-            ArchiveReader.Contents contents = ArchiveReader.read(zip(files, ISO_8859_1));
+            ArchiveReader.Contents contents = read(zip(files, ISO_8859_1));
             assertThat(contents.entries())
                     .extracting(Entry::group, Entry::dataId, Entry::text)
                     .containsExactly(tuple("G", dataId, "x"));
@@ -247,7 +238,7 @@ final class ConfigArchiveTest {
     void convertsContentsAndSaysSo(String encoding, boolean hasMark, String text) throws Exception {
         byte[] saved =
                 ((hasMark ? "\uFEFF" : "") + text + "\r\n").getBytes(Charset.forName(encoding));
-        ArchiveReader.Contents contents = ArchiveReader.read(zip(Map.of("G/a", saved), UTF_8));
+        ArchiveReader.Contents contents = read(zip(Map.of("G/a", saved), UTF_8));
         assertThat(contents.entries()).extracting(Entry::text).containsExactly(text + "\r\n");
         assertThat(contents.remarks())
                 .extracting(FileRemark::kind)
@@ -273,7 +264,7 @@ final class ConfigArchiveTest {
                         bytes("x"),
                         "DEV/picture",
                         new byte[] {(byte) 0x89, 'P', 'N', 'G', 0, 0, 0, 13, 1});
-        ArchiveReader.Contents contents = ArchiveReader.read(zip(files, UTF_8));
+        ArchiveReader.Contents contents = read(zip(files, UTF_8));
         assertThat(contents.entries())
                 .extracting(
                         Entry::group, Entry::dataId, Entry::type, entry -> entry.metadata().tags())
@@ -294,11 +285,11 @@ final class ConfigArchiveTest {
         byte[] whole = zip(Map.of("G/a", "some text", "G/b", "some text"));
         for (int at = 0; at < whole.length; at++) {
             byte[] cut = Arrays.copyOf(whole, at);
-            assertThatThrownBy(() -> ArchiveReader.read(cut)).hasMessageContaining("cut off");
+            assertThatThrownBy(() -> read(cut)).hasMessageContaining("cut off");
             byte[] changed = whole.clone();
             changed[at] ^= (byte) 0xFF;
             try {
-                ArchiveReader.Contents contents = ArchiveReader.read(changed);
+                ArchiveReader.Contents contents = read(changed);
                 assertThat(contents.entries()).allMatch(entry -> entry.text().equals("some text"));
                 assertThat(contents.entries().size() + contents.remarks().size()).isEqualTo(2);
             } catch (FaultException refused) {
@@ -306,6 +297,21 @@ final class ConfigArchiveTest {
                         .isInstanceOfAny(Fault.Invalid.class, Fault.TooLarge.class);
             }
         }
+    }
+
+    /** Decoding a large file would take several times its size. */
+    @Test
+    void doesNotUnpackAFileThatIsTooLargeForAContent() throws Exception {
+        ArchiveReader.Contents contents =
+                ArchiveReader.read(zip(Map.of("G/a", "123", "G/b", "1234")), 3);
+        assertThat(contents.entries()).extracting(Entry::dataId).containsExactly("a");
+        assertThat(contents.remarks())
+                .extracting(FileRemark::name, FileRemark::reason)
+                .containsExactly(tuple("G/b", "its size in bytes: 4 (expected: at most 3)"));
+    }
+
+    private static ArchiveReader.Contents read(byte[] archive) {
+        return ArchiveReader.read(archive, 1 << 20);
     }
 
     private static byte[] bytes(String text) {

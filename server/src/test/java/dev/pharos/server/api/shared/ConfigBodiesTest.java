@@ -84,7 +84,7 @@ final class ConfigBodiesTest {
     void writesALongArchiveWhileItIsRead() throws Exception {
         HttpResponse<byte[]> archive = ask("GET", "/v1/cs/configs?export=true&group=g", "");
         assertThat(archive.headers().firstValue(LENGTH)).isEmpty();
-        assertThat(ArchiveReader.read(archive.body()).entries())
+        assertThat(ArchiveReader.read(archive.body(), Integer.MAX_VALUE).entries())
                 .extracting(Entry::text)
                 .containsExactly(content(0), content(1), content(2), content(3));
     }

@@ -217,6 +217,83 @@ final class McpRoutesTest {
         created(ask("POST", API, server("stdio", "1") + tools("forecast")));
     }
 
+    /** The name is longer than the tags of users may be. */
+    @Test
+    void writesTheTagsByWhichNacosFindsAServer() {
+        String name = "weather".repeat(10);
+        String id = created(ask("POST", API, server("stdio", "1").replace("weather", name)));
+        assertThat(config("mcp-server-versions", id + "-mcp-versions.json&show=all"))
+                .contains(
+                        "\"appName\":\"" + name + '"',
+                        "nacos.internal.config=mcp,mcpServerName=" + name + '"');
+        assertThat(config("mcp-server", id + "-1-mcp-server.json&show=all"))
+                .contains("\"configTags\":\"nacos.internal.config=mcp\"");
+    }
+
+    @Test
+    void keepsResourcesUntilTheVersionIsRemoved() {
+        String resources = "{'resources':[{'uri':'file:///a'}],'extensions':{'x':1}}";
+        String id =
+                created(
+                        ask(
+                                "POST",
+                                API,
+                                server("stdio", "1")
+                                        + parameter("resourceSpecification", resources)));
+        assertThat(ask("GET", API + "?mcpName=weather", ""))
+                .contains("\"capabilities\":[\"RESOURCE\"]");
+        assertThat(ask("PUT", API, server("stdio", "1") + tools("forecast"))).startsWith("200 ");
+        assertThat(ask("GET", API + "?mcpName=weather", ""))
+                .contains(json("'resourceSpec':" + resources));
+        assertThat(config("mcp-resources", id + "-1-mcp-resources.json"))
+                .isEqualTo(json(resources));
+
+        ask("DELETE", API + "?mcpName=weather", "");
+        assertThat(config("mcp-resources", id + "-1-mcp-resources.json")).contains("not exist");
+    }
+
+    @Test
+    void takesTheIdOfANewServerUnlessAnotherHasIt() {
+        String id = "0b1c2d3e-0000-4000-8000-123456789abc";
+        String server =
+                parameter(
+                        "serverSpecification",
+                        "{'id':'" + id + "','name':'weather','version':'1'}");
+        assertThat(created(ask("POST", API, server))).isEqualTo(id);
+        assertThat(ask("POST", API, server.replace("weather", "other")))
+                .startsWith("409 ")
+                .contains("another server has the id");
+        assertThat(ask("GET", API + "?mcpId=" + id, "")).contains("\"name\":\"weather\"");
+        assertThat(ask("GET", API + "?mcpName=weather", "")).contains(id);
+    }
+
+    @Test
+    void resolvesFrontEndpointsAsNacosDoes() {
+        ask("POST", "/v1/ns/instance", "serviceName=gateway&ip=127.0.0.2&port=81&ephemeral=true");
+        String server =
+"""
+{'name':'weather','protocol':'mcp-sse','version':'1','remoteServerConfig':{
+'exportPath':'/back','frontEndpointConfigList':[
+{'endpointType':'DIRECT','protocol':'https','endpointData':'a.example','path':'/1',
+ 'headers':[{'name':'h'}]},
+{'endpointType':'DIRECT','protocol':'http','endpointData':'b.example','path':'/2'},
+{'endpointType':'REF','endpointData':{'serviceName':'gateway'},'path':'/3'},
+{'endpointType':'BACKEND','protocol':'http','path':'/4'}]}}
+""";
+        created(ask("POST", API, parameter("serverSpecification", server) + address(90)));
+        String expected =
+"""
+'frontendEndpoints':[
+{'protocol':'https','address':'a.example','port':443,'path':'/1',
+'headers':[{'name':'h'}]},
+{'protocol':'http','address':'b.example','port':80,'path':'/2'},
+{'protocol':'http','address':'127.0.0.2','port':81,'path':'/3'},
+{'protocol':'https','address':'127.0.0.1','port':90,'path':'/back'}]
+""";
+        assertThat(ask("GET", API + "?mcpName=weather", ""))
+                .contains(json(expected).replace("\n", ""));
+    }
+
     private String latest() {
         String all = ask("GET", API + "/list?mcpName=weat&search=blur", "");
         return all.replaceAll("(?s).*\"latestPublishedVersion\":\"([^\"]*)\".*", "$1");
