@@ -115,4 +115,9 @@ public record AccessView(
     public String toString() {
         return users.size() + " users, " + permissions.size() + " permissions";
     }
+
+    /** Returns whether there has been no administrator, and the name of the first one is free. */
+    public boolean awaitsFirstAdmin() {
+        return !isClaimed && users.get(User.FIRST_ADMIN).isEmpty();
+    }
 }

@@ -1,6 +1,7 @@
 package dev.pharos.core.access;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Right of a role to access resources.
@@ -10,6 +11,8 @@ import java.util.List;
  */
 public record Permission(String role, String resource, String action)
         implements Comparable<Permission> {
+    private static final String PUBLIC = "public";
+
     /** Returns whether any of these rights covers the access. */
     public static boolean permit(List<Permission> granted, Action wanted, Resource target) {
         String text = target.toString();
@@ -55,7 +58,7 @@ public record Permission(String role, String resource, String action)
      * Nacos 3 by public (console-auth-v1.md §4 of the reference).
      */
     private String canonicalResource() {
-        return resource.startsWith(":") ? "public" + resource : resource;
+        return resource.startsWith(":") ? PUBLIC + resource : resource;
     }
 
     /**
@@ -67,6 +70,23 @@ public record Permission(String role, String resource, String action)
         int slash = pattern.indexOf('/');
         int end = pattern.lastIndexOf(':', slash < 0 ? pattern.length() : slash);
         return end < start || Wildcard.matches(pattern.substring(start, end), group);
+    }
+
+    /**
+     * Returns this right as every Nacos understands it: with an empty text for the public
+     * namespace.
+     */
+    public Permission portable() {
+        return resource.startsWith(PUBLIC + ":")
+                ? new Permission(role, resource.substring(PUBLIC.length()), action)
+                : this;
+    }
+
+    /** Returns all ways to write this right. */
+    public List<Permission> spellings() {
+        return Stream.of(portable(), new Permission(role, canonicalResource(), action))
+                .distinct()
+                .toList();
     }
 
     @Override

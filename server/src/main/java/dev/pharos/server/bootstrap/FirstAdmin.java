@@ -59,9 +59,9 @@ record FirstAdmin(
         record NotNeeded() implements Result {}
     }
 
-    /** Returns whether the cluster has had no administrator, as far as this node knows. */
+    /** Returns whether the administrator is still to be created, as far as this node knows. */
     boolean isMissing() {
-        return !accounts.isClaimed();
+        return accounts.awaitsFirstAdmin();
     }
 
     /** Creates the administrator, if there has been none. Blocks while the cluster forms. */

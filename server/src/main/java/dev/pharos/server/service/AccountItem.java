@@ -23,6 +23,7 @@ sealed interface AccountItem {
 
     record Membership(String user, String role) implements AccountItem {}
 
+    /** A permission, in its portable spelling. */
     record Right(Permission permission) implements AccountItem {}
 
     /**
@@ -50,7 +51,7 @@ sealed interface AccountItem {
             items.put(new Login(user.name()), user.passwordHash());
             user.roles().forEach(role -> items.put(new Membership(user.name(), role), ""));
         }
-        permissions.forEach(one -> items.put(new Right(one), ""));
+        permissions.forEach(one -> items.put(new Right(one.portable()), ""));
         return items;
     }
 

@@ -84,6 +84,11 @@ public final class AccountService {
         return accounts.view().isClaimed();
     }
 
+    /** Returns whether the first administrator is still to be created. */
+    public boolean awaitsFirstAdmin() {
+        return accounts.view().awaitsFirstAdmin();
+    }
+
     /**
      * Creates the first administrator; anybody may, but only once in the life of a cluster.
      *
@@ -101,6 +106,14 @@ public final class AccountService {
                     new Fault.Unavailable(
                             "the accounts in the database are not read yet",
                             "try again as soon as the database answers"));
+        }
+        if (!awaitsFirstAdmin()) {
+            return OutcomeStages.refused(
+                    new Fault.FailedPrecondition(
+                            "administrator",
+                            User.FIRST_ADMIN,
+                            "a user has this name already (`pharos user add NAME --admin`, on the"
+                                    + " machine of a node)"));
         }
         Optional<Fault> refusal = writer.refusal();
         if (refusal.isPresent()) {

@@ -25,6 +25,7 @@ import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.state.AccessStateMachine;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,29 +53,35 @@ public final class AccountSync {
     /** Interval at which changes of the cluster are looked for, and failures repeated. */
     private static final Duration TICK = Duration.ofSeconds(1);
 
-    /** Interval at which changes of the tables are looked for. */
-    private static final Duration INTERVAL = Duration.ofSeconds(10);
+    /** Ticks after which changes of the tables are looked for. */
+    private static final int INTERVAL_TICKS = 10;
+
+    /** Ticks after which a removal is confirmed: a dump empties tables for a moment. */
+    private static final int CONFIRMATION_TICKS = 5;
+
+    private static final String NO_ADMIN = "no-administrator";
 
     private static final Pattern HASH = Pattern.compile("\\$2[aby]\\$\\d\\d\\$[./0-9A-Za-z]{53}");
-
-    /** Password of the administrator that Nacos created before 2.4. */
-    private static final String WELL_KNOWN = "nacos";
 
     private final NodeRuntime runtime;
     private final NacosAccounts nacosAccounts;
     private final Cluster cluster;
     private final Findings findings;
 
-    /** Whether an administrator has the well-known password, by its hash. */
-    private final Map<String, Boolean> wellKnown = new HashMap<>();
+    private final DefaultPasswords defaultPasswords;
 
     /** Reasons that the log has already. */
     private final Set<String> logged = new HashSet<>();
 
     private boolean isFirst = true;
     private boolean isWaiting;
-    private long comparedNanos;
-    private long comparedEntry;
+    private int ticksSinceComparison;
+
+    /** Last entry of the audit trail whose change the tables have got. */
+    private long comparedEntry = Long.MAX_VALUE;
+
+    /** What was common to both sides, and was not in the tables at the last comparison. */
+    private Set<AccountItem> missing = Set.of();
 
     /**
      * Accounts of this cluster.
@@ -93,6 +100,7 @@ public final class AccountSync {
         this.nacosAccounts = nacosAccounts;
         this.cluster = cluster;
         this.findings = findings;
+        this.defaultPasswords = new DefaultPasswords(cluster.logins(), findings);
     }
 
     /** Starts. {@code done} runs on another thread once both sides have been compared. */
@@ -101,16 +109,18 @@ public final class AccountSync {
     }
 
     private void run(Runnable done) {
+        ticksSinceComparison++;
         try {
             if (isDue() && compare()) {
-                comparedNanos = runtime.nanos();
+                ticksSinceComparison = 0;
                 if (isFirst) {
                     isFirst = false;
                     done.run();
                 }
             }
             isWaiting = false;
-        } catch (IOException | CompletionException | FaultException e) {
+        } catch (IOException | RuntimeException e) { // no content of the tables may end the node
+            missing = Set.of();
             if (!isWaiting) {
                 isWaiting = true;
                 LOG.info(
@@ -122,9 +132,12 @@ public final class AccountSync {
     }
 
     private boolean isDue() {
+        if (!missing.isEmpty()) {
+            return ticksSinceComparison >= CONFIRMATION_TICKS;
+        }
         return isFirst
                 || view().lastEntry() != comparedEntry
-                || runtime.nanos() - comparedNanos >= INTERVAL.toNanos();
+                || ticksSinceComparison >= INTERVAL_TICKS;
     }
 
     private AccessView view() {
@@ -154,12 +167,54 @@ public final class AccountSync {
             // After it was read, so that this node knows all that others have written there.
             cluster.barrier().get().toCompletableFuture().join();
             long entry = view().lastEntry();
-            if (found.isPresent()) {
+            if (found.isEmpty()) {
+                missing = Set.of();
+            } else if (isSettled(found.get())) {
                 exchange(tables, found.get());
+            } else {
+                return true;
             }
             comparedEntry = entry;
+            reportAdmin();
             return true;
         }
+    }
+
+    /**
+     * Returns whether the tables lack nothing, or the same as at the last comparison. Until then
+     * neither side is changed: rows that are written into a table would make its dump fail.
+     */
+    private boolean isSettled(NacosAccounts.Accounts found) throws IOException {
+        Set<AccountItem> now = new HashSet<>(items(nacosAccounts.common()).keySet());
+        now.retainAll(items(view()).keySet());
+        now.removeAll(AccountItem.of(found.users(), found.permissions()).keySet());
+        missing = now.equals(missing) ? Set.of() : now;
+        return missing.isEmpty();
+    }
+
+    /**
+     * No first administrator is created if a user has its name, whose password it would replace.
+     */
+    private void reportAdmin() {
+        AccessView view = view();
+        if (view.isClaimed() || view.awaitsFirstAdmin()) {
+            findings.withdraw(NO_ADMIN, "accounts");
+            return;
+        }
+        String name = "admin";
+        for (int i = 2; view.users().get(name).isPresent(); i++) {
+            name = "admin" + i;
+        }
+        findings.report(
+                new Findings.Finding(
+                        NO_ADMIN,
+                        "accounts",
+                        "no user has the role "
+                                + User.ADMIN_ROLE
+                                + "; the user "
+                                + User.FIRST_ADMIN
+                                + " keeps its password and its rights",
+                        "`pharos user add " + name + " --admin` creates an administrator"));
     }
 
     private void exchange(NacosAccounts.Exchange tables, NacosAccounts.Accounts found)
@@ -167,12 +222,13 @@ public final class AccountSync {
         AccessView former = nacosAccounts.common();
         AccessView view = view();
         Map<AccountItem, String> common = items(former);
-        if (hasAdmin(former.users().values()) && !hasAdmin(found.users())) {
+        if (found.users().isEmpty()
+                || (hasAdmin(former.users().values()) && !hasAdmin(found.users()))) {
             common.clear(); // tables that were emptied remove no accounts
         }
         Map<AccountItem, String> here = items(view);
         Map<AccountItem, String> there = AccountItem.of(found.users(), found.permissions());
-        Set<String> excluded = excluded(found.users(), common, here);
+        Set<String> excluded = excluded(found.users(), common, view);
         for (Map<AccountItem, String> side : List.of(common, here, there)) {
             side.keySet().removeIf(item -> isExcluded(item, excluded, found.hasPermissions()));
         }
@@ -222,24 +278,30 @@ public final class AccountSync {
 
     /** Returns users who stay on each side as they are. */
     private Set<String> excluded(
-            List<User> found, Map<AccountItem, String> common, Map<AccountItem, String> here) {
+            List<User> found, Map<AccountItem, String> common, AccessView view) {
         Set<String> excluded = new HashSet<>();
+        List<User> open = new ArrayList<>();
         for (User user : found) {
-            Login login = new Login(user.name());
-            String hash = here.get(login);
-            if (user.passwordHash().equals(hash)) {
+            Optional<String> hash = view.users().get(user.name()).map(User::passwordHash);
+            if (hash.equals(Optional.of(user.passwordHash()))) {
                 continue;
             }
-            if (hash != null && !common.containsKey(login)) {
+            if (!isValid(user)) {
+                excluded.add(user.name());
+            } else if (defaultPasswords.isOpen(user)) {
+                if (!DefaultPasswords.isReplaced(user.name(), view, comparedEntry)) {
+                    excluded.add(user.name());
+                    open.add(user);
+                }
+            } else if (hash.isPresent() && !common.containsKey(new Login(user.name()))) {
                 logOnce(
                         "the user \""
                                 + user.name()
                                 + "\" has another password in the database; both stay as they are");
                 excluded.add(user.name());
-            } else if (!isValid(user) || isOpen(user)) {
-                excluded.add(user.name());
             }
         }
+        defaultPasswords.report(open, view);
         return excluded;
     }
 
@@ -256,33 +318,6 @@ public final class AccountSync {
         return isValid;
     }
 
-    /** Returns whether anybody could log in as an administrator with the well-known password. */
-    private boolean isOpen(User user) {
-        boolean isOpen =
-                (user.isAdmin() || user.name().equals(User.FIRST_ADMIN))
-                        && wellKnown.computeIfAbsent(
-                                user.passwordHash(),
-                                _ ->
-                                        cluster.logins()
-                                                .isSame(WELL_KNOWN, user)
-                                                .toCompletableFuture()
-                                                .join());
-        if (isOpen) {
-            findings.report(
-                    new Findings.Finding(
-                            "default-password",
-                            "user " + user.name(),
-                            "in the database, this account has the password that every Nacos had at"
-                                    + " first, so it was not taken over",
-                            "pharos user reset "
-                                    + user.name()
-                                    + " sets a new password (pharos user add "
-                                    + user.name()
-                                    + " --admin, if there is no such user)"));
-        }
-        return isOpen;
-    }
-
     /** Makes a change of the tables in the cluster. Returns whether it was possible. */
     private boolean adopt(Change change) {
         boolean isTooEarly =
@@ -297,7 +332,22 @@ public final class AccountSync {
         if (isTooEarly || isLastAdmin) {
             return false;
         }
-        AccessCommand command = command(change);
+        if (change.value().isEmpty() && change.item() instanceof Right(var permission)) {
+            return permission.spellings().stream()
+                    .filter(one -> view().permissions().get(one).isPresent())
+                    .allMatch(
+                            one ->
+                                    append(
+                                            command(
+                                                    new Change(
+                                                            new Right(one),
+                                                            Optional.empty(),
+                                                            true))));
+        }
+        return append(command(change));
+    }
+
+    private boolean append(AccessCommand command) {
         String refused = "not taken over from the database: " + command.change();
         if (logged.contains(refused)) {
             return false;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.auth.PasswordHasher;
+import dev.pharos.testkit.cluster.CliProcess;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeProcess;
 import java.net.http.HttpResponse;
@@ -174,6 +175,7 @@ final class AccountSyncTest {
     void leavesOutTheAdministratorWithTheWellKnownPassword() {
         server.run("nacos", "DROP TABLE permissions; ALTER TABLE roles DROP INDEX idx_user_role");
         addUser("nacos", HASHER.hash("nacos"), "ROLE_ADMIN", "ROLE_ADMIN");
+        addUser("root", HASHER.hash("nacos"), "ROLE_ADMIN");
         addUser("ann", HASHER.hash("of ann"), "dev", "dev");
         try (NodeProcess node = node("old");
                 Curl curl = new Curl(node.address())) {
@@ -184,6 +186,46 @@ final class AccountSyncTest {
             await("another administrator")
                     .atMost(SOON)
                     .until(() -> node.output().contains("administrator: user nacos; "));
+            assertThat(HASHER.matches("nacos", hash("nacos"))).isTrue();
+
+            String chosen = settle(node, curl, "pharos user reset nacos");
+            await("in the table").atMost(SOON).until(() -> HASHER.matches(chosen, hash("nacos")));
+            String other = settle(node, curl, "pharos user add root --admin");
+            await("in the table").atMost(SOON).until(() -> HASHER.matches(other, hash("root")));
+            assertThat(curl.ask("GET", "/actuator/health")).doesNotContain("default-password");
+        }
+    }
+
+    /**
+     * Runs the command that a finding names, until that is gone. Returns the password it prints.
+     */
+    private static String settle(NodeProcess node, Curl curl, String command) {
+        await(command)
+                .atMost(SOON)
+                .until(() -> curl.ask("GET", "/actuator/health").contains(command));
+        List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
+        words.removeFirst();
+        words.addAll(List.of("--data", node.folder().resolve("data").toString()));
+        CliProcess.Result result = CliProcess.types(words.toArray(String[]::new));
+        assertThat(result.status()).as(result.text()).isZero();
+        await("settled")
+                .atMost(SOON)
+                .until(() -> !curl.ask("GET", "/actuator/health").contains(command));
+        return result.text().substring(result.text().lastIndexOf(' ') + 1);
+    }
+
+    @Test
+    void keepsThePasswordOfAUserNacosWithoutARole() {
+        String own = HASHER.hash("own");
+        addUser("nacos", own);
+        try (NodeProcess node = node("without an administrator");
+                Curl curl = new Curl(node.address())) {
+            token(curl, "nacos", "own");
+            token(curl, "admin", settle(node, curl, "pharos user add admin --admin"));
+            await("in the table").atMost(SOON).until(() -> !rows("SELECT * FROM roles").isEmpty());
+            assertThat(rows("SELECT * FROM roles").toString()).isEqualTo("[[admin, ROLE_ADMIN]]");
+            assertThat(hash("nacos")).isEqualTo(own);
+            token(curl, "nacos", "own");
         }
     }
 }

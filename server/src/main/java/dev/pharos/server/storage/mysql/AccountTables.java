@@ -141,13 +141,7 @@ final class AccountTables implements NacosAccounts {
                                     permission.role(),
                                     permission.resource(),
                                     permission.action());
-                    case RevokePermission(var permission, var _, var _) ->
-                            session.update(
-                                    "DELETE FROM permissions WHERE role = ? AND resource = ? AND"
-                                            + " action = ?",
-                                    permission.role(),
-                                    permission.resource(),
-                                    permission.action());
+                    case RevokePermission(var permission, var _, var _) -> revoke(permission);
                     default -> throw new IllegalArgumentException(change.change());
                 }
                 return Optional.empty();
@@ -156,6 +150,16 @@ final class AccountTables implements NacosAccounts {
                     return Optional.of(SqlFailures.message(e));
                 }
                 throw failure(e);
+            }
+        }
+
+        private void revoke(Permission permission) throws SQLException {
+            for (Permission one : permission.spellings()) {
+                session.update(
+                        "DELETE FROM permissions WHERE role = ? AND resource = ? AND action = ?",
+                        one.role(),
+                        one.resource(),
+                        one.action());
             }
         }
 
