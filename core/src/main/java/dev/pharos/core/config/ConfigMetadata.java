@@ -46,7 +46,7 @@ public record ConfigMetadata(
     }
 
     /** Returns this without the schema, the only large field, unless the schema is short. */
-    ConfigMetadata withoutLargeSchema() {
+    public ConfigMetadata withoutLargeSchema() {
         return schema.filter(text -> text.length() > SCHEMA_BRIEF_MAX).isEmpty()
                 ? this
                 : new ConfigMetadata(app, tags, desc, use, effect, Optional.empty());

@@ -17,11 +17,12 @@ final class DatabaseCheckTest {
 
     @Test
     void findsOddRowsAndChangesNothing() throws IOException {
-        try (MariaDb server = MariaDb.start(folder.resolve("db"))) {
+        try (MariaDb server = MariaDb.start(folder.resolve("db"), "--default-time-zone=+01:00")) {
             Path conf =
                     Files.writeString(
                             folder.resolve("application.properties"),
-                            NacosDatabase.properties(server));
+                            NacosDatabase.properties(server)
+                                    .replace("?", "?serverTimezone=GMT%2B8&"));
             String[] check = {"migrate", "check", "--conf", conf.toString(), "--port", "20848"};
             assertThat(CliProcess.types(check).text()).contains("conf/mysql-schema.sql creates");
 
@@ -39,6 +40,10 @@ final class DatabaseCheckTest {
                         ('lost', NULL, '', 'a', '0cc175b9c0f1b6a831c399e269772661'),
                         ('orphan', 'g', 'dev', 'a', '0cc175b9c0f1b6a831c399e269772661')\
                     """);
+            server.run(
+                    "nacos",
+                    "INSERT INTO permissions VALUES ('a', 'dev:.*:.*', 'r'), ('a', 'x|y:*:*', 'r'),"
+                            + " ('a', 'dev:*:config/app.*', 'r')");
             CliProcess.Result found = CliProcess.types(check);
             assertThat(found.status()).as(found.text()).isZero();
             assertThat(found.text())
@@ -50,6 +55,8 @@ final class DatabaseCheckTest {
                     .containsPattern("duplicates +1 +public/g/twice")
                     .containsPattern("public twins of Nacos 3 +1 +public/g/twin")
                     .containsPattern("tenant_info +1 +dev/g/orphan")
+                    .containsPattern("regular expression +2 +dev:")
+                    .contains("times of the history in GMT+08:00", "the database has UTC+01:00")
                     .contains("Nacos 2.5.1 to 3.0", "adds the tables pharos_state");
             assertThat(server.rows("nacos", "SHOW TABLES LIKE 'pharos%'")).isEmpty();
         }

@@ -9,6 +9,12 @@ import java.util.TreeMap;
  * Capacities: {@code group_capacity} and {@code tenant_capacity}, where 0 stands for the default.
  */
 final class CapacityTables {
+    private final ColumnZone zone;
+
+    CapacityTables(ColumnZone zone) {
+        this.zone = zone;
+    }
+
     /** Returns all capacities. */
     SortedMap<Capacity.Subject, Capacity> all(Session session) throws SQLException {
         SortedMap<Capacity.Subject, Capacity> all = new TreeMap<>();
@@ -78,22 +84,24 @@ final class CapacityTables {
                             .with("max_size", capacity.contentMax())
                             .with("max_aggr_count", capacity.aggregatesMax())
                             .with("max_aggr_size", capacity.aggregateMax())
-                            .time("gmt_create", atMillis)
-                            .time("gmt_modified", atMillis));
+                            .time("gmt_create", atMillis, zone)
+                            .time("gmt_modified", atMillis, zone));
             return;
         }
         batch.add(
                 "UPDATE "
                         + table
                         + " SET quota = ?, max_size = ?, max_aggr_count = ?, max_aggr_size = ?,"
-                        + " gmt_modified = FROM_UNIXTIME(?) WHERE "
+                        + " gmt_modified = "
+                        + zone.place()
+                        + " WHERE "
                         + column(subject.kind())
                         + " = ?",
                 capacity.quota(),
                 capacity.contentMax(),
                 capacity.aggregatesMax(),
                 capacity.aggregateMax(),
-                atMillis / 1000,
+                zone.value(atMillis),
                 subject.name());
     }
 

@@ -192,7 +192,7 @@ final class ChangeLog {
                         .with("operation_id", bytes(operation))
                         .with("config_id", written.id())
                         .with("history_id", written.row())
-                        .time("gmt_create", written.atMillis())
+                        .time("gmt_create", written.atMillis(), ColumnZone.OF_DATABASE)
                         .with("command", codec.encode(command)));
     }
 

@@ -26,8 +26,9 @@ final class Connector {
 
     /** Opens a connection with a transaction, which calls {@code progress} after each answer. */
     Session open(Runnable progress) throws SQLException {
-        Connection connection = addresses.get(current).connect();
-        Session session = new Session(connection, progress);
+        DatabaseAddress address = addresses.get(current);
+        Connection connection = address.connect();
+        Session session = new Session(connection, address.zone(), progress);
         try {
             connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
             connection.setAutoCommit(false);

@@ -68,6 +68,10 @@ final class DatabaseAddress {
                 : SqlFailures.isEncryptionMissing(e);
     }
 
+    ColumnZone zone() {
+        return new ColumnZone(url.zone());
+    }
+
     /** Returns the address and the name of the database, for messages. */
     String place() {
         return url.place();

@@ -4,19 +4,30 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.server.storage.mysql.DatabaseReport.OddRows;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Examines the tables that a node would use, and changes nothing. */
 public final class DatabaseInspector {
     private static final String CONFIGS = "config_info";
 
-    /** Maximum length of a {@code varchar} that holds the encrypted data key since Nacos 2.4. */
-    private static final long KEY_LENGTH = 1024;
+    /**
+     * Time for one answer. InnoDB counts rows by reading them, which takes long in a large history.
+     */
+    private static final Duration ANSWER_MAX = Duration.ofMinutes(10);
+
+    /** What a Nacos reads as a regular expression, and Pharos as plain text. */
+    private static final Pattern EXPRESSION =
+            Pattern.compile("\\.\\*:|:\\.\\*|/\\.\\*|[|()\\[\\]{}+?^$\\\\]");
 
     private static final int IPV6_LENGTH = 50;
 
@@ -84,6 +95,7 @@ public final class DatabaseInspector {
         Connector connector = new Connector(settings.databases());
         for (int attempt = 1; ; attempt++) {
             try (Session session = connector.open(() -> {})) {
+                session.waitAtMost(ANSWER_MAX);
                 session.update("SET SESSION TRANSACTION READ ONLY");
                 session.rollback();
                 return inspect(session, connector.place());
@@ -116,6 +128,9 @@ public final class DatabaseInspector {
         }
         if (columns.has(CONFIGS)) {
             findStaleMd5(session).ifPresent(odd::add);
+        }
+        if (columns.has("permissions")) {
+            findExpressions(session).ifPresent(odd::add);
         }
         String server = session.query("SELECT VERSION()", row -> row.text(1)).getFirst();
         return new DatabaseReport(
@@ -156,6 +171,55 @@ public final class DatabaseInspector {
                                         "it is computed from the content"));
     }
 
+    private static Optional<OddRows> findExpressions(Session session) throws SQLException {
+        List<String> found =
+                session
+                        .query(
+                                "SELECT resource FROM permissions ORDER BY resource",
+                                row -> row.text(1))
+                        .stream()
+                        .filter(EXPRESSION.asPredicate())
+                        .toList();
+        return found.stream()
+                .findFirst()
+                .map(
+                        first ->
+                                new OddRows(
+                                        "permission with a regular expression",
+                                        found.size(),
+                                        first,
+                                        "only * is a wildcard here, so they allow less"));
+    }
+
+    /**
+     * Returns what a start does with times, if the URL names another zone than the database has.
+     */
+    private static Optional<String> ofZones(Session session, TableColumns columns)
+            throws SQLException {
+        ZoneOffset own =
+                ZoneOffset.ofTotalSeconds(
+                        session.query(
+                                        "SELECT TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(), NOW())",
+                                        row -> (int) row.number(1))
+                                .getFirst());
+        Instant now =
+                Instant.ofEpochMilli(
+                        session.query("SELECT UNIX_TIMESTAMP()", row -> row.millis(1)).getFirst());
+        return columns.urlZone()
+                .zone()
+                .filter(zone -> !zone.getRules().getOffset(now).equals(own))
+                .map(
+                        zone ->
+                                ("writes the times of %s in %s, as the URL says and a Nacos does;"
+                                                + " the database has %s")
+                                        .formatted(
+                                                columns.configZone().zone().isPresent()
+                                                        ? "configurations and their history"
+                                                        : "the history",
+                                                zone,
+                                                ZoneId.ofOffset("UTC", own)));
+    }
+
     /** Returns the versions by the columns that each of them has changed. */
     private static String schema(TableColumns columns) {
         if (!columns.has(CONFIGS)) {
@@ -166,7 +230,7 @@ public final class DatabaseInspector {
         }
         long key = columns.length(CONFIGS, "encrypted_data_key");
         if (key > 0) {
-            return key == KEY_LENGTH ? "Nacos 2.4" : "Nacos 2.1 to 2.3";
+            return key == TableColumns.KEY_LENGTH ? "Nacos 2.4" : "Nacos 2.1 to 2.3";
         }
         if (columns.length(CONFIGS, "src_ip") >= IPV6_LENGTH) {
             return "Nacos 1.4.1 to 2.0";
@@ -185,6 +249,7 @@ public final class DatabaseInspector {
                 SchemaMigrations.isComplete(session, columns)
                         ? "uses the tables pharos_state and pharos_change as they are"
                         : "adds the tables pharos_state and pharos_change, and changes no others");
+        ofZones(session, columns).ifPresent(steps::add);
         boolean isNarrow =
                 !session.query(
                                 "SELECT character_set_name FROM information_schema.columns WHERE"

@@ -23,7 +23,7 @@ public record DatabaseReport(
     /**
      * Odd rows of one kind.
      *
-     * @param example the first configuration of them
+     * @param example the first of them
      * @param effect how a node treats them
      */
     public record OddRows(String kind, long count, String example, String effect) {}

@@ -1,8 +1,13 @@
 package dev.pharos.server.storage.mysql;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Map.entry;
 
+import java.net.URLDecoder;
+import java.time.DateTimeException;
+import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +16,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * JDBC URL of an operator, who has written it for the driver of MySQL, as one for the driver that
@@ -18,9 +24,10 @@ import java.util.regex.Pattern;
  *
  * @param url URL without parameters
  * @param parameters parameters that the shipped driver understands
+ * @param zone time zone in which a Nacos with this URL writes times; absent: that of the database
  * @param ignored names of parameters without a meaning here
  */
-record DatabaseUrl(String url, Properties parameters, List<String> ignored) {
+record DatabaseUrl(String url, Properties parameters, Optional<ZoneId> zone, List<String> ignored) {
     /** Parameter for the encryption; absent if the URL leaves it to the client. */
     static final String SSL_MODE = "sslMode";
 
@@ -60,6 +67,9 @@ record DatabaseUrl(String url, Properties parameters, List<String> ignored) {
     private static final String VERIFY = "verifyServerCertificate";
     private static final Set<String> ENCRYPTION = Set.of(SSL_MODE, USE_SSL, REQUIRE_SSL, VERIFY);
 
+    /** The older and the newer name of the parameter for the time zone. */
+    private static final List<String> ZONES = List.of("serverTimezone", "connectionTimeZone");
+
     /** Parameters of which one value is always true here. */
     private static final Set<String> GIVEN =
             Set.of(
@@ -70,7 +80,6 @@ record DatabaseUrl(String url, Properties parameters, List<String> ignored) {
                     "failOverReadOnly",
                     "nullCatalogMeansCurrent",
                     "rewriteBatchedStatements",
-                    "serverTimezone", // the database itself converts all times
                     "useJDBCCompliantTimezoneShift",
                     "useLegacyDatetimeCode",
                     "useUnicode",
@@ -96,23 +105,64 @@ record DatabaseUrl(String url, Properties parameters, List<String> ignored) {
         for (String parameter : (end < 0 ? "" : given.substring(end + 1)).split("&", -1)) {
             String[] parts = parameter.split("=", 2);
             if (!parameter.isBlank()) {
-                written.put(parts[0], parts.length == 1 ? "" : parts[1]);
+                written.put(spelling(parts[0].strip()), parts.length == 1 ? "" : decoded(parts[1]));
             }
         }
         Properties parameters = new Properties();
         parameters.putAll(DEFAULTS);
         List<String> ignored = new ArrayList<>();
-        written.forEach(
-                (name, value) -> {
-                    if (NAMES.containsKey(name)) {
-                        parameters.setProperty(NAMES.get(name), value);
-                    } else if (!GIVEN.contains(name) && !ENCRYPTION.contains(name)) {
-                        ignored.add(name);
-                    }
-                });
+        Optional<ZoneId> zone = Optional.empty();
+        for (Map.Entry<String, String> parameter : written.entrySet()) {
+            String name = parameter.getKey();
+            if (NAMES.containsKey(name)) {
+                parameters.setProperty(NAMES.get(name), parameter.getValue());
+            } else if (ZONES.contains(name)) {
+                try {
+                    zone = zone(parameter.getValue().strip());
+                } catch (DateTimeException _) {
+                    ignored.add(name + "=" + parameter.getValue());
+                }
+            } else if (!GIVEN.contains(name) && !ENCRYPTION.contains(name)) {
+                ignored.add(name);
+            }
+        }
         encryption(written).ifPresent(mode -> parameters.setProperty(SSL_MODE, mode));
         return new DatabaseUrl(
-                PRESENT_PREFIX + base.substring(base.indexOf("//") + 2), parameters, ignored);
+                PRESENT_PREFIX + base.substring(base.indexOf("//") + 2), parameters, zone, ignored);
+    }
+
+    /** Returns the name as it is spelt here. Source: the driver of MySQL ignores its case. */
+    private static String spelling(String name) {
+        return Stream.of(NAMES.keySet(), ENCRYPTION, ZONES, GIVEN)
+                .flatMap(Collection::stream)
+                .filter(name::equalsIgnoreCase)
+                .findFirst()
+                .orElse(name);
+    }
+
+    /**
+     * Decodes {@code %XX}. A plus stays, as in {@code GMT+8}, and so does a text that is not
+     * encoded.
+     */
+    private static String decoded(String value) {
+        try {
+            return URLDecoder.decode(value.replace("+", "%2B"), UTF_8);
+        } catch (IllegalArgumentException _) {
+            return value;
+        }
+    }
+
+    /** Fails: {@code DateTimeException} for an unknown zone. */
+    private static Optional<ZoneId> zone(String name) {
+        return switch (name.toUpperCase(Locale.ROOT)) {
+            case "", "SERVER" -> Optional.empty();
+            case "LOCAL" -> Optional.of(ZoneId.systemDefault());
+            // Java's zones take GMT+08:00 and GMT+8, but not GMT+8:00.
+            default ->
+                    Optional.of(
+                            ZoneId.of(
+                                    name.replaceFirst("([+-])(\\d:)", "$10$2"), ZoneId.SHORT_IDS));
+        };
     }
 
     private static Optional<String> encryption(Map<String, String> written) {

@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 final class FormalTable {
     static final String NAME = "config_info";
     private static final String LABELS = "config_tags_relation";
+    private static final String SELECT_LABELS = "SELECT id, tag_name FROM " + LABELS;
     private static final String DEFAULT_TYPE = "text";
 
     /**
@@ -35,6 +36,7 @@ final class FormalTable {
                     .thenComparingLong(row -> row.config().id());
 
     private final TableColumns columns;
+    private final ColumnZone zone;
     private final PublicTenant tenants;
     private final String select;
 
@@ -54,6 +56,7 @@ final class FormalTable {
 
     FormalTable(TableColumns columns, PublicTenant tenants) {
         this.columns = columns;
+        this.zone = columns.configZone();
         this.tenants = tenants;
         this.select = select("content", "");
     }
@@ -63,8 +66,10 @@ final class FormalTable {
                 + content
                 + ", type, "
                 + columns.orElse(NAME, "encrypted_data_key", "''")
-                + ", app_name, c_desc, c_use, effect, c_schema, src_user, src_ip,"
-                + " UNIX_TIMESTAMP(gmt_create), UNIX_TIMESTAMP(gmt_modified)"
+                + ", app_name, c_desc, c_use, effect, c_schema, src_user, src_ip, "
+                + zone.select("gmt_create")
+                + ", "
+                + zone.select("gmt_modified")
                 + more
                 + " FROM "
                 + NAME;
@@ -73,9 +78,7 @@ final class FormalTable {
     /** Passes on all rows; those without a group belong to no configuration and are left out. */
     void all(Session session, Consumer<Stored> consumer) throws SQLException {
         Map<Long, List<String>> labels = labels(session);
-        session.each(
-                select + " WHERE group_id <> ''",
-                row -> consumer.accept(read(row, Optional.ofNullable(labels.get(row.number(1))))));
+        session.each(select + " WHERE group_id <> ''", row -> consumer.accept(read(row, labels)));
     }
 
     /**
@@ -95,7 +98,7 @@ final class FormalTable {
                 row ->
                         consumer.accept(
                                 new Summary(
-                                        read(row, Optional.ofNullable(labels.get(row.number(1)))),
+                                        read(row, labels),
                                         computesMd5
                                                 ? ConfigContent.of(row.text(17), "", "").md5()
                                                 : row.text(17),
@@ -104,27 +107,28 @@ final class FormalTable {
 
     private static Map<Long, List<String>> labels(Session session) throws SQLException {
         Map<Long, List<String>> labels = new HashMap<>();
-        session.each(
-                "SELECT id, tag_name FROM " + LABELS + " ORDER BY nid",
-                row ->
-                        labels.computeIfAbsent(row.number(1), _ -> new ArrayList<>())
-                                .add(row.text(2)));
+        session.each(SELECT_LABELS + " ORDER BY nid", row -> addLabel(labels, row));
         return labels;
     }
 
+    private static void addLabel(Map<Long, List<String>> labels, ResultRow row)
+            throws SQLException {
+        labels.computeIfAbsent(row.number(1), _ -> new ArrayList<>()).add(row.text(2));
+    }
+
     /**
-     * Returns the query that locks the rows of some configurations.
+     * Returns the queries that lock the rows of some configurations, and read their tags.
      *
      * @param found receives the rows of each, the valid one first
      */
-    Session.Query lock(Set<ConfigKey> keys, Map<ConfigKey, List<Stored>> found) {
+    List<Session.Query> lock(Set<ConfigKey> keys, Map<ConfigKey, List<Stored>> found) {
         // One condition for each group, as the database takes longer for one for each row.
         Map<List<Object>, List<ConfigKey>> groups = new HashMap<>();
         for (ConfigKey key : keys) {
             groups.computeIfAbsent(List.of(key.namespace(), key.group()), _ -> new ArrayList<>())
                     .add(key);
         }
-        StringJoiner conditions = new StringJoiner(" OR ", " WHERE ", " FOR UPDATE");
+        StringJoiner conditions = new StringJoiner(" OR ", " WHERE ", "");
         List<Object> values = new ArrayList<>();
         for (List<ConfigKey> some : groups.values()) {
             ConfigKey first = some.getFirst();
@@ -138,21 +142,32 @@ final class FormalTable {
             values.add(first.namespace().id());
             some.forEach(key -> values.add(key.dataId()));
         }
-        return new Session.Query(
-                select + conditions,
-                values,
-                row -> {
-                    Stored one = read(row, Optional.empty());
-                    if (keys.contains(one.config().key())) { // not just similar
-                        List<Stored> same =
-                                found.computeIfAbsent(one.config().key(), _ -> new ArrayList<>());
-                        same.add(one);
-                        same.sort(PREFERENCE.reversed());
-                    }
-                });
+        Map<Long, List<String>> labels = new HashMap<>();
+        return List.of(
+                new Session.Query(
+                        SELECT_LABELS
+                                + " WHERE id IN (SELECT id FROM "
+                                + NAME
+                                + conditions
+                                + ") ORDER BY nid",
+                        values,
+                        row -> addLabel(labels, row)),
+                new Session.Query(
+                        select + conditions + " FOR UPDATE",
+                        values,
+                        row -> {
+                            Stored one = read(row, labels);
+                            if (keys.contains(one.config().key())) { // not just similar
+                                List<Stored> same =
+                                        found.computeIfAbsent(
+                                                one.config().key(), _ -> new ArrayList<>());
+                                same.add(one);
+                                same.sort(PREFERENCE.reversed());
+                            }
+                        }));
     }
 
-    private static Stored read(ResultRow row, Optional<List<String>> labels) throws SQLException {
+    private Stored read(ResultRow row, Map<Long, List<String>> labels) throws SQLException {
         ConfigKey key = new ConfigKey(Namespace.of(row.text(4)), row.text(3), row.text(2));
         Author author = new Author(row.text(13), row.text(14));
         return new Stored(
@@ -164,13 +179,13 @@ final class FormalTable {
                                 row.text(5), row.optional(6).orElse(DEFAULT_TYPE), row.text(7)),
                         new ConfigMetadata(
                                 row.optional(8),
-                                labels,
+                                Optional.ofNullable(labels.get(row.number(1))),
                                 row.optional(9),
                                 row.optional(10),
                                 row.optional(11),
                                 row.optional(12)),
-                        new AuditStamp(author, row.millis(15)),
-                        new AuditStamp(author, row.millis(16))));
+                        new AuditStamp(author, zone.millis(row, 15)),
+                        new AuditStamp(author, zone.millis(row, 16))));
     }
 
     /** Writes a configuration over its rows, and returns the id of the main one. */
@@ -188,7 +203,7 @@ final class FormalTable {
                             .with("data_id", config.key().dataId())
                             .with("group_id", config.key().group())
                             .with("tenant_id", tenant)
-                            .time("gmt_create", config.created().atMillis());
+                            .time("gmt_create", config.created().atMillis(), zone);
             if (old.isPresent()) {
                 id = RowId.of(old.get().config().id());
                 batch.change(NAME, key.with("id", id), row);
@@ -196,7 +211,8 @@ final class FormalTable {
                 id = batch.insert(NAME, key.and(row));
             }
             Optional<List<String>> labels = config.metadata().tags();
-            if (labels.isPresent()) {
+            if (labels.isPresent()
+                    && !labels.equals(old.flatMap(one -> one.config().metadata().tags()))) {
                 writeLabels(batch, id, tenant, config.key(), labels.get());
             }
             mainId = isMain ? id : mainId;
@@ -222,7 +238,7 @@ final class FormalTable {
                         .with(
                                 "src_ip",
                                 columns.cut(NAME, "src_ip", config.modified().author().ip()))
-                        .time("gmt_modified", config.modified().atMillis());
+                        .time("gmt_modified", config.modified().atMillis(), zone);
         return columns.has(NAME, "encrypted_data_key")
                 ? row.with("encrypted_data_key", content.encryptedKey())
                 : row;

@@ -18,11 +18,16 @@ import java.util.Optional;
  * they exist. So all are written, and a version that only an old one has counts too.
  */
 final class GrayTables {
-    private static final String GRAY = "config_info_gray";
+    static final String GRAY = "config_info_gray";
     private static final String BETA = "config_info_beta";
     private static final String TAG = "config_info_tag";
 
+    /** Order in which the valid row is the last: that of a person, and then the newer one. */
+    private static final String ORDER =
+            " ORDER BY src_user <=> '" + PublicTenant.MIRROR_USER + "' DESC, gmt_modified";
+
     private final TableColumns columns;
+    private final ColumnZone zone;
     private final PublicTenant tenants;
 
     /** A gray release, and the configuration that it belongs to. */
@@ -30,6 +35,7 @@ final class GrayTables {
 
     GrayTables(TableColumns columns, PublicTenant tenants) {
         this.columns = columns;
+        this.zone = columns.configZone();
         this.tenants = tenants;
     }
 
@@ -64,13 +70,16 @@ final class GrayTables {
                 session.each(
                         "SELECT id, data_id, group_id, tenant_id, content, "
                                 + columns.orElse(table, "encrypted_data_key", "''")
-                                + ", app_name, src_user, src_ip, UNIX_TIMESTAMP(gmt_create),"
-                                + " UNIX_TIMESTAMP(gmt_modified), "
+                                + ", app_name, src_user, src_ip, "
+                                + zone.select("gmt_create")
+                                + ", "
+                                + zone.select("gmt_modified")
+                                + ", "
                                 + rule
                                 + " FROM "
                                 + table
                                 + where
-                                + " ORDER BY gmt_modified"
+                                + ORDER
                                 + end,
                         row -> add(found, table, row),
                         values);
@@ -82,8 +91,7 @@ final class GrayTables {
         return all;
     }
 
-    private static void add(
-            Map<ConfigKey, Map<String, GrayRelease>> found, String table, ResultRow row)
+    private void add(Map<ConfigKey, Map<String, GrayRelease>> found, String table, ResultRow row)
             throws SQLException {
         String text = row.text(12);
         Optional<GrayRelease.Rule> rule =
@@ -102,8 +110,8 @@ final class GrayTables {
                         row.number(1),
                         ConfigContent.of(row.text(5), "text", row.text(6)),
                         row.text(7),
-                        new AuditStamp(author, row.millis(10)),
-                        new AuditStamp(author, row.millis(11)));
+                        new AuditStamp(author, zone.millis(row, 10)),
+                        new AuditStamp(author, zone.millis(row, 11)));
         ConfigKey key = new ConfigKey(Namespace.of(row.text(4)), row.text(3), row.text(2));
         found.computeIfAbsent(key, _ -> new HashMap<>()).put(rule.get().name(), release);
     }
@@ -122,7 +130,7 @@ final class GrayTables {
                                 .with("data_id", key.dataId())
                                 .with("group_id", key.group())
                                 .with("tenant_id", tenant)
-                                .time("gmt_create", release.created().atMillis());
+                                .time("gmt_create", release.created().atMillis(), zone);
                 if (old.isEmpty()) {
                     written.add(batch.insert(table, place.and(row)));
                 } else {
@@ -202,7 +210,7 @@ final class GrayTables {
                         .with(
                                 "src_ip",
                                 columns.cut(table, "src_ip", release.modified().author().ip()))
-                        .time("gmt_modified", release.modified().atMillis());
+                        .time("gmt_modified", release.modified().atMillis(), zone);
         if (columns.has(table, "encrypted_data_key")) {
             row.with("encrypted_data_key", release.content().encryptedKey());
         }

@@ -3,24 +3,20 @@ package dev.pharos.server.storage.mysql;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.config.CommitStamp;
 import dev.pharos.core.config.ConfigContent;
-import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.Configuration.AuditStamp;
-import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Former versions of configurations: {@code his_config_info}. */
 final class HistoryTable {
     private static final String NAME = "his_config_info";
-    private static final String DEFAULT_TYPE = "text";
-    private static final Pattern TYPE = Pattern.compile("\"type\"\\s*:\\s*\"(\\w+)\"");
     private static final String GRAY = "gray";
 
     /** Rows that a node keeps in memory, without their contents, when it starts. */
@@ -29,10 +25,15 @@ final class HistoryTable {
     private static final int DELETED_AT_ONCE = 1_000;
 
     private final TableColumns columns;
+    private final ColumnZone zone;
     private final String keyColumns;
+
+    /** The formal version of a configuration, or the gray release with this name. */
+    private record Release(ConfigKey key, String gray) {}
 
     HistoryTable(TableColumns columns) {
         this.columns = columns;
+        this.zone = columns.urlZone();
         this.keyColumns =
                 "nid, data_id, group_id, tenant_id, app_name, "
                         + columns.orElse(NAME, "gray_name", "''")
@@ -42,52 +43,63 @@ final class HistoryTable {
 
     /** Returns the newest rows, newest first. */
     List<HistoryRow> newest(Session session) throws SQLException {
+        long first =
+                session
+                        .query(
+                                "SELECT nid FROM "
+                                        + NAME
+                                        + " ORDER BY nid DESC LIMIT 1 OFFSET "
+                                        + (LOADED_MAX - 1),
+                                row -> row.number(1))
+                        .stream()
+                        .findFirst()
+                        .orElse(0L);
         List<HistoryRow> rows = new ArrayList<>();
+        Map<Release, AuditStamp> published = new HashMap<>();
         session.each(
                 "SELECT "
                         + keyColumns
-                        + ", op_type, md5, LENGTH(content), src_user, src_ip,"
-                        + " UNIX_TIMESTAMP(gmt_modified) FROM "
+                        + ", op_type, md5, LENGTH(content), src_user, src_ip, "
+                        + zone.select("gmt_modified")
+                        + " FROM "
                         + NAME
-                        + " ORDER BY nid DESC LIMIT "
-                        + LOADED_MAX,
-                row -> rows.add(read(row)));
-        return rows;
+                        + " WHERE nid >= ? ORDER BY nid",
+                row -> rows.add(read(row, published)),
+                first);
+        return rows.reversed();
     }
 
-    private static HistoryRow read(ResultRow row) throws SQLException {
-        AuditStamp by = new AuditStamp(new Author(row.text(11), row.text(12)), row.millis(13));
+    /**
+     * Reads a row.
+     *
+     * @param published last change of each release in the older rows; receives that of this row
+     */
+    private HistoryRow read(ResultRow row, Map<Release, AuditStamp> published) throws SQLException {
+        Release release = new Release(key(row), row.text(6));
+        ExtInfo info = ExtInfo.read(row.text(7));
+        HistoryRow.Operation operation = operation(row.text(8).strip());
+        AuditStamp changed =
+                new AuditStamp(new Author(row.text(11), row.text(12)), zone.millis(row, 13));
+        Optional<AuditStamp> previous =
+                Optional.ofNullable(
+                        operation == HistoryRow.Operation.DELETE
+                                ? published.remove(release)
+                                : published.put(release, changed));
         return new HistoryRow(
                 row.number(1),
-                key(row),
-                operation(row.text(8).strip()),
+                release.key(),
+                operation,
                 row.text(9),
-                type(row),
+                info.type(),
                 row.number(10),
-                metadata(row),
-                rule(row.text(6)),
-                by,
-                by);
-    }
-
-    /** Tables before Nacos 2.5 do not have the type. */
-    private static String type(ResultRow row) throws SQLException {
-        Matcher type = TYPE.matcher(row.text(7));
-        return type.find() ? type.group(1) : DEFAULT_TYPE;
+                info.metadata(row.optional(5)).withoutLargeSchema(),
+                row.optional(6).map(info::rule),
+                operation == HistoryRow.Operation.INSERT ? changed : info.published(previous),
+                changed);
     }
 
     private static ConfigKey key(ResultRow row) throws SQLException {
         return new ConfigKey(Namespace.of(row.text(4)), row.text(3), row.text(2));
-    }
-
-    private static ConfigMetadata metadata(ResultRow row) throws SQLException {
-        return new ConfigMetadata(
-                row.optional(5),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
     }
 
     private static HistoryRow.Operation operation(String letter) {
@@ -97,17 +109,6 @@ final class HistoryTable {
             }
         }
         return HistoryRow.Operation.UPDATE;
-    }
-
-    /** The table has the name of a rule, not its addresses. */
-    private static Optional<GrayRelease.Rule> rule(String name) {
-        if (name.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                name.equals(GrayRelease.AddressRule.NAME)
-                        ? new GrayRelease.AddressRule("")
-                        : new GrayRelease.TagRule(name.replaceFirst("^tag_", "")));
     }
 
     /** Passes on the contents of all rows from this number on, in their order. */
@@ -129,8 +130,11 @@ final class HistoryTable {
     }
 
     private static HistoryRow.Body body(ResultRow row) throws SQLException {
+        ExtInfo info = ExtInfo.read(row.text(7));
         return new HistoryRow.Body(
-                key(row), ConfigContent.of(row.text(8), type(row), row.text(9)), metadata(row));
+                key(row),
+                ConfigContent.of(row.text(8), info.type(), row.text(9)),
+                info.metadata(row.optional(5)));
     }
 
     /** Returns the content of a row. */
@@ -164,13 +168,13 @@ final class HistoryTable {
                         .with("op_type", row.operation().letter())
                         .with("src_user", author.user())
                         .with("src_ip", columns.cut(NAME, "src_ip", author.ip()))
-                        .time("gmt_create", row.changed().atMillis())
-                        .time("gmt_modified", row.changed().atMillis());
+                        .time("gmt_create", row.changed().atMillis(), zone)
+                        .time("gmt_modified", row.changed().atMillis(), zone);
         if (columns.has(NAME, "encrypted_data_key")) {
             values.with("encrypted_data_key", change.body().content().encryptedKey());
         }
         if (columns.has(NAME, "ext_info")) {
-            values.with("ext_info", "{\"type\":\"" + row.type() + "\"}");
+            values.with("ext_info", ExtInfo.write(change));
         }
         if (row.gray().isPresent()) {
             values.with("publish_type", GRAY).with("gray_name", row.gray().get().name());
@@ -183,13 +187,16 @@ final class HistoryTable {
      * whether there may be more.
      */
     boolean purge(Session session, long ageMillis) throws SQLException {
+        long now = session.query("SELECT UNIX_TIMESTAMP()", row -> row.millis(1)).getFirst();
         int count =
                 session.update(
                         "DELETE FROM "
                                 + NAME
-                                + " WHERE gmt_modified < NOW() - INTERVAL ? SECOND LIMIT "
+                                + " WHERE gmt_modified < "
+                                + zone.place()
+                                + " LIMIT "
                                 + DELETED_AT_ONCE,
-                        ageMillis / 1000);
+                        zone.value(now - ageMillis));
         return count == DELETED_AT_ONCE;
     }
 }

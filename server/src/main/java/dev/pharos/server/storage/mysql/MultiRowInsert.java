@@ -94,9 +94,9 @@ final class MultiRowInsert {
     /** Returns the text that stands for a value, and adds the value if it is a parameter. */
     private static String place(@Nullable Object value, List<@Nullable Object> values) {
         switch (value) {
-            case Row.Time(long millis) -> {
-                values.add(millis / 1000);
-                return "FROM_UNIXTIME(?)";
+            case Row.Time(long millis, ColumnZone zone) -> {
+                values.add(zone.value(millis));
+                return zone.place();
             }
             case RowId id when !id.isKnown() -> {
                 return id.expression();

@@ -56,7 +56,8 @@ public final class MysqlHistoryStore implements ConfigHistoryStore {
 
     private <T> T read(Query<T> query) {
         try (Connection connection = connect()) {
-            Session session = new Session(connection, () -> {}); // the pool closes the connection
+            // The pool closes the connection. Bodies have no times.
+            Session session = new Session(connection, ColumnZone.OF_DATABASE, () -> {});
             return query.run(table(session), session);
         } catch (SQLException e) {
             throw new FaultException(

@@ -8,16 +8,16 @@ import org.jspecify.annotations.Nullable;
 final class Row {
     private final Map<String, @Nullable Object> values = new LinkedHashMap<>();
 
-    /** Point in time that the database converts to its own time zone. */
-    record Time(long millis) {}
+    /** Point in time for a column in this zone. */
+    record Time(long millis, ColumnZone zone) {}
 
     Row with(String column, @Nullable Object value) {
         values.put(column, value);
         return this;
     }
 
-    Row time(String column, long millis) {
-        return with(column, new Time(millis));
+    Row time(String column, long millis, ColumnZone zone) {
+        return with(column, new Time(millis, zone));
     }
 
     /** Returns a row with the columns of this one, and then those of another. */

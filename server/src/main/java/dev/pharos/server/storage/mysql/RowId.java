@@ -7,9 +7,6 @@ package dev.pharos.server.storage.mysql;
  * <p>Rows that one statement adds have ids at the same distance.
  */
 final class RowId {
-    /** Expression for the first id that the last statement has given. */
-    static final String LAST = "LAST_INSERT_ID()";
-
     /** Expression for the distance between two ids, which is not 1 with several masters. */
     static final String STEP = "@@auto_increment_increment";
 

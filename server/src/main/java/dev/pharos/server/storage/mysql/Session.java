@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,6 +21,7 @@ final class Session implements AutoCloseable {
 
     private final Connection connection;
     private final Runnable progress;
+    private final ColumnZone urlZone;
     private long packetMax;
 
     /** Reads one row of a result. */
@@ -40,9 +42,20 @@ final class Session implements AutoCloseable {
      *
      * @param progress called after each answer of the database
      */
-    Session(Connection connection, Runnable progress) {
+    Session(Connection connection, ColumnZone urlZone, Runnable progress) {
+        this.urlZone = urlZone;
         this.connection = connection;
         this.progress = progress;
+    }
+
+    /** Returns the time zone that the URL of the database names. */
+    ColumnZone urlZone() {
+        return urlZone;
+    }
+
+    /** Sets how long an answer of the database may take, whatever the URL says. */
+    void waitAtMost(Duration time) throws SQLException {
+        connection.setNetworkTimeout(Runnable::run, (int) time.toMillis());
     }
 
     /** Runs a statement, and returns the number of rows that it found. */

@@ -15,14 +15,22 @@ final class TableColumns {
     private static final List<String> REQUIRED =
             List.of("config_info", "his_config_info", "config_tags_relation", "tenant_info");
 
+    /** Length of the column for the encrypted data key since Nacos 2.4. */
+    static final long KEY_LENGTH = 1024;
+
     private final Map<String, Map<String, Long>> tables = new HashMap<>();
+    private final ColumnZone urlZone;
 
     /** One column; {@code length}: the maximum number of characters. */
     private record Column(String table, String name, long length) {}
 
+    private TableColumns(ColumnZone urlZone) {
+        this.urlZone = urlZone;
+    }
+
     /** Reads the tables of the current database. */
     static TableColumns read(Session session) throws SQLException {
-        TableColumns all = new TableColumns();
+        TableColumns all = new TableColumns(session.urlZone());
         List<Column> columns =
                 session.query(
                         "SELECT table_name, column_name, character_maximum_length FROM"
@@ -51,6 +59,22 @@ final class TableColumns {
                                         + table
                                         + " (expected: the tables of Nacos, which"
                                         + " conf/mysql-schema.sql creates in an empty database)");
+    }
+
+    /** Returns the zone of the history and of capacities, whose times every Nacos sends itself. */
+    ColumnZone urlZone() {
+        return urlZone;
+    }
+
+    /**
+     * Returns the zone of configurations and gray releases. Source: since 2.4.0, Nacos leaves their
+     * times to the database.
+     */
+    ColumnZone configZone() {
+        boolean isSince24 =
+                has("config_info_gray")
+                        || length("config_info", "encrypted_data_key") == KEY_LENGTH;
+        return isSince24 ? ColumnZone.OF_DATABASE : urlZone;
     }
 
     boolean has(String table) {

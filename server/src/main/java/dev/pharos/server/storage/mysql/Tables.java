@@ -47,7 +47,7 @@ final class Tables {
     private final GrayTables gray;
     private final HistoryTable history;
     private final NamespaceTable namespaces = new NamespaceTable();
-    private final CapacityTables capacities = new CapacityTables();
+    private final CapacityTables capacities;
 
     /**
      * Result of a command, whose statements are in a batch.
@@ -75,15 +75,19 @@ final class Tables {
         this.formal = new FormalTable(columns, tenants);
         this.gray = new GrayTables(columns, tenants);
         this.history = new HistoryTable(columns);
+        this.capacities = new CapacityTables(columns.urlZone());
     }
 
     /** Finds out which tables and columns there are. */
     static Tables open(Session session, TableColumns columns) throws SQLException {
-        boolean hasNamedPublic =
-                !session.query(
-                                "SELECT id FROM config_info WHERE tenant_id = 'public' LIMIT 1",
-                                row -> row.number(1))
-                        .isEmpty();
+        boolean hasNamedPublic = false;
+        for (String table : List.of(FormalTable.NAME, GrayTables.GRAY)) {
+            String query = "SELECT id FROM " + table + " WHERE tenant_id = 'public' LIMIT 1";
+            hasNamedPublic =
+                    hasNamedPublic
+                            || (columns.has(table)
+                                    && !session.query(query, row -> row.number(1)).isEmpty());
+        }
         return new Tables(columns, new PublicTenant(hasNamedPublic));
     }
 
@@ -187,8 +191,7 @@ final class Tables {
     Transaction begin(Session session, ChangeLog changes, Set<ConfigKey> keys) throws SQLException {
         Map<ConfigKey, List<FormalTable.Stored>> rows = new HashMap<>();
         ChangeLog.Head head =
-                changes.lock(
-                        session, keys.isEmpty() ? List.of() : List.of(formal.lock(keys, rows)));
+                changes.lock(session, keys.isEmpty() ? List.of() : formal.lock(keys, rows));
         return new Transaction(session, new WriteBatch(), head, rows);
     }
 

@@ -123,11 +123,9 @@ final class WriteBatch {
                 inserted.values().stream().flatMap(rows -> rows.parts(bytesMax).stream()).toList();
         for (MultiRowInsert.Part part : parts) {
             all.add(part.statement());
-            String first = RowId.LAST;
-            if (parts.size() > 1) { // the next one replaces it
-                first = "@first" + given.size();
-                all.add(new Statement("SET " + first + " = " + RowId.LAST, List.of()));
-            }
+            // Each later statement that adds rows with ids replaces the last id.
+            String first = "@first" + given.size();
+            all.add(new Statement("SET " + first + " = LAST_INSERT_ID()", List.of()));
             given.add(new GivenIds(first, part.ids()));
             for (int i = 0; i < part.ids().size(); i++) {
                 part.ids().get(i).locate(first, i);

@@ -3,6 +3,9 @@ package dev.pharos.server.storage.mysql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -52,6 +55,40 @@ final class DatabaseUrlTest {
         assertThat(mode("requireSSL=true")).isEqualTo("trust");
     }
 
+    @Test
+    void ignoresTheCaseOfNames() {
+        assertThat(mode("sslmode=REQUIRED")).isEqualTo("trust");
+        assertThat(DatabaseUrl.of(BASE + "?SOCKETTIMEOUT=7").parameters())
+                .containsEntry("socketTimeout", "7");
+    }
+
+    @Test
+    void decodesWhatIsEncoded() {
+        assertThat(List.of("a%26b", "a+b", "100%"))
+                .map(
+                        text ->
+                                DatabaseUrl.of(BASE + "?trustCertificateKeyStorePassword=" + text)
+                                        .parameters()
+                                        .getProperty("trustStorePassword"))
+                .containsExactly("a&b", "a+b", "100%");
+    }
+
+    @Test
+    void readsTheTimeZone() {
+        assertThat(List.of("Asia/Shanghai", "Asia%2FShanghai", "GMT%2B8", "GMT+8:00", "CTT"))
+                .map(name -> DatabaseUrl.of(BASE + "?serverTimezone=" + name).zone().orElseThrow())
+                .allMatch(
+                        zone ->
+                                zone.getRules()
+                                        .getOffset(Instant.EPOCH)
+                                        .equals(ZoneOffset.ofHours(8)));
+        assertThat(DatabaseUrl.of(BASE + "?connectionTimeZone=UTC").zone())
+                .contains(ZoneId.of("UTC"));
+        assertThat(DatabaseUrl.of(BASE + "?connectionTimeZone=SERVER").zone()).isEmpty();
+        assertThat(DatabaseUrl.of(BASE + "?serverTimezone=Moon").ignored())
+                .containsExactly("serverTimezone=Moon");
+    }
+
     private static String mode(String parameter) {
         return DatabaseUrl.of(BASE + "?" + parameter).parameters().getProperty("sslMode", "");
     }
@@ -66,7 +103,7 @@ final class DatabaseUrlTest {
         assertThat(url.parameters())
                 .contains(
                         Map.entry("trustStore", "file:/ca.jks"),
-                        Map.entry("keyStorePassword", "a%20b=c"));
+                        Map.entry("keyStorePassword", "a b=c"));
         assertThat(url.ignored()).isEmpty();
     }
 
