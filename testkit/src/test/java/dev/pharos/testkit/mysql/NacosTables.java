@@ -7,7 +7,7 @@ import java.util.List;
  * Statements that create the tables as each version of Nacos does: with its columns, lengths,
  * defaults and keys. Source: the SQL files of those versions.
  */
-enum NacosTables {
+public enum NacosTables {
     V1_1_3,
     /** Also that of 2.0. */
     V1_4,
@@ -20,16 +20,16 @@ enum NacosTables {
     private static final String OPTIONS = " ENGINE=InnoDB DEFAULT CHARSET=utf8 COLLATE=utf8_bin";
     private static final String ID = "id bigint NOT NULL AUTO_INCREMENT PRIMARY KEY, ";
 
-    boolean hasPermissions() {
+    public boolean hasPermissions() {
         return this != V1_1_3;
     }
 
     /** Returns whether the column for the key of encrypted contents exists. */
-    boolean hasKeyColumn() {
+    public boolean hasKeyColumn() {
         return compareTo(V2_1) >= 0;
     }
 
-    boolean hasGray() {
+    public boolean hasGray() {
         return compareTo(V2_5_0) >= 0;
     }
 
@@ -39,7 +39,7 @@ enum NacosTables {
     }
 
     /** Returns the statements, separated by semicolons. */
-    String statements() {
+    public String statements() {
         List<String> all = new ArrayList<>();
         all.add(
                 table(

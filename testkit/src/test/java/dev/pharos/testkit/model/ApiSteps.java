@@ -1,0 +1,334 @@
+package dev.pharos.testkit.model;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.server.spi.Caller;
+import dev.pharos.testkit.model.Model.Key;
+import dev.pharos.testkit.model.Model.Membership;
+import dev.pharos.testkit.model.Model.Right;
+import dev.pharos.testkit.model.Model.Space;
+import dev.pharos.testkit.model.Model.Version;
+import java.io.ByteArrayOutputStream;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Random changes through the API, each made in the model too. A step returns what it has done. */
+record ApiSteps(Api api, Model model, Choices choose) {
+    /** Author of what a caller with the identity header changes without naming a user. */
+    private static final String CALLER = Caller.SERVER;
+
+    private static final String CONFIG = "/v3/admin/cs/config";
+    private static final String NAMESPACE = "/v3/admin/core/namespace";
+
+    String publish() {
+        Key key = choose.key();
+        Version version = choose.version();
+        String expected = expectedMd5(model.formal(key));
+        boolean isMet = isMet(expected, model.formal(key));
+        api.request("POST", CONFIG)
+                .of(key)
+                .with("content", version.content())
+                .with(
+                        "type",
+                        version.type().equals("text") ? choose.of("", "text") : version.type())
+                .with("appName", version.app())
+                .with("configTags", version.tags())
+                .with("desc", version.desc())
+                .with("srcUser", version.user())
+                .header("casMd5", expected)
+                .send()
+                .expect(isMet);
+        if (isMet) {
+            model.publish(key, version);
+        }
+        return "publish " + key + " " + version + " if " + expected;
+    }
+
+    String publishGray() {
+        Key key = choose.key();
+        String tag = choose.of("", "", "t1", "t2");
+        String addresses = tag.isEmpty() ? choose.of("127.0.0.8", "127.0.0.8,127.0.0.9") : "";
+        String name = tag.isEmpty() ? "beta" : "tag_" + tag;
+        Version any = choose.version();
+        Version version = new Version(any.content(), "", "", "", "", tag + addresses, any.user());
+        Optional<Version> old = Optional.ofNullable(model.grays(key).get(name));
+        String expected = expectedMd5(old);
+        api.request("POST", CONFIG)
+                .of(key)
+                .with("content", version.content())
+                .with("srcUser", version.user())
+                .with("tag", tag)
+                .header("betaIps", addresses)
+                .header("casMd5", expected)
+                .send()
+                .expect(isMet(expected, old));
+        if (isMet(expected, old)) {
+            model.publishGray(key, name, version);
+        }
+        return "publish gray " + key + " " + version + " if " + expected;
+    }
+
+    /** Returns no condition, one that is met, or one that is not. */
+    private String expectedMd5(Optional<Version> old) {
+        return choose.of(
+                "", "", "", Model.md5(old.map(Version::content).orElse("")), Model.md5("?"));
+    }
+
+    private static boolean isMet(String expected, Optional<Version> old) {
+        return expected.isEmpty()
+                || old.map(one -> Model.md5(one.content()).equals(expected)).orElse(true);
+    }
+
+    String remove() {
+        Key key = choose.key();
+        if (model.formal(key).isPresent() && choose.oneIn(2)) {
+            api.request("DELETE", CONFIG + "/batch").with("ids", id(key)).send().expect(true);
+        } else {
+            api.request("DELETE", CONFIG).of(key).send().expect(true);
+        }
+        model.remove(key, CALLER);
+        return "remove " + key;
+    }
+
+    String removeGray() {
+        Key key = choose.key();
+        String name =
+                model.grays(key).isEmpty()
+                        ? "tag_t1"
+                        : choose.of(List.copyOf(model.grays(key).keySet()));
+        Api.Request request =
+                name.equals("beta")
+                        ? api.request("DELETE", CONFIG + "/beta")
+                        : api.request("DELETE", CONFIG)
+                                .with("tag", name.substring("tag_".length()));
+        request.of(key).send().expect(true);
+        model.removeGray(key, name, CALLER);
+        return "remove gray " + key + " " + name;
+    }
+
+    private String id(Key key) {
+        return api.get(CONFIG).of(key).send().data().text("id").orElseThrow();
+    }
+
+    /** Returns a key in a namespace that imports and clones accept. */
+    private Key target() {
+        Key key = choose.key();
+        return model.isListed(key.namespace()) ? key : new Key(Model.PUBLIC, key.dataId());
+    }
+
+    private boolean isStored(Key key, String policy) {
+        return policy.equals("OVERWRITE") || model.formal(key).isEmpty();
+    }
+
+    private String policy() {
+        return choose.of("OVERWRITE", "OVERWRITE", "SKIP", "ABORT");
+    }
+
+    String copy() {
+        Key from = choose.key();
+        Key to = target();
+        String policy = policy();
+        Optional<Version> source = model.formal(from);
+        if (source.isEmpty()) {
+            return publish();
+        }
+        String body =
+                "[{\"configId\":%s,\"targetGroupName\":\"G\",\"targetDataId\":\"%s\"}]"
+                        .formatted(id(from), to.dataId());
+        api.request("POST", CONFIG + "/clone")
+                .with("namespaceId", to.namespace())
+                .with("policy", policy)
+                .with("srcUser", "cloner")
+                .body("application/json", body.getBytes(UTF_8))
+                .send()
+                .expect(true);
+        if (isStored(to, policy)) {
+            store(to, source.get().by("cloner"));
+        }
+        return "clone " + from + " to " + to + " " + policy;
+    }
+
+    /** Stores a version as an import or a clone does, which keeps the description too. */
+    private void store(Key key, Version version) {
+        String desc =
+                version.desc().isEmpty()
+                        ? model.formal(key).map(Version::desc).orElse("")
+                        : version.desc();
+        model.publish(
+                key,
+                new Version(
+                        version.content(),
+                        version.type(),
+                        version.app(),
+                        version.tags(),
+                        desc,
+                        "",
+                        version.user()));
+    }
+
+    /** Imports a file, with or without metadata. */
+    String importZip() {
+        Key key = target();
+        Version any = choose.version();
+        Map<String, String> files = new HashMap<>(Map.of("G/" + key.dataId(), any.content()));
+        String keptType =
+                model.formal(key)
+                        .map(Version::type)
+                        .orElse(key.dataId().endsWith(".yml") ? "yaml" : "text");
+        Version version = new Version(any.content(), keptType, "", "", "", "", "importer");
+        if (choose.oneIn(2)) {
+            version =
+                    new Version(
+                            any.content(), any.type(), "zipped", "", "of a zip", "", "importer");
+            files.put(
+                    ".metadata.yml",
+                    """
+                    metadata:
+                    - dataId: %s
+                      group: G
+                      type: %s
+                      appName: zipped
+                      desc: of a zip
+                    """
+                            .formatted(key.dataId(), any.type()));
+        }
+        String policy = policy();
+        upload(key.namespace(), policy, Zips.of(files));
+        if (isStored(key, policy)) {
+            store(key, version);
+        }
+        return "import " + key + " " + version + " " + policy;
+    }
+
+    String exportAndImport() {
+        Key from = choose.key();
+        Key to = new Key(target().namespace(), from.dataId());
+        Optional<Version> source = model.formal(from);
+        if (source.isEmpty()) {
+            return publish();
+        }
+        upload(
+                to.namespace(),
+                "OVERWRITE",
+                api.get(CONFIG + "/export")
+                        .with("namespaceId", from.namespace())
+                        .with("ids", id(from))
+                        .send()
+                        .bytes());
+        store(to, source.get().by("importer"));
+        return "export " + from + " and import it as " + to;
+    }
+
+    /** Returns a backup, which has the accounts only for an administrator. */
+    byte[] backup() {
+        if (!model.hasRole(Model.ADMIN.role())) {
+            api.request("POST", "/v3/auth/user/admin")
+                    .with("password", "first")
+                    .send()
+                    .expect(true);
+            model.users.put(Model.ADMIN.user(), "first");
+            model.roles.add(Model.ADMIN);
+        }
+        String token =
+                api.login(Model.ADMIN.user(), model.users.getOrDefault(Model.ADMIN.user(), ""));
+        return api.request("POST", "/v1/pharos/backup").asUser(token).send().bytes();
+    }
+
+    private void upload(String namespace, String policy, byte[] zip) {
+        ByteArrayOutputStream form = new ByteArrayOutputStream();
+        form.writeBytes(
+                ("--form-part\r\nContent-Disposition: form-data;"
+                                + " name=\"file\"; filename=\"a.zip\"\r\n\r\n")
+                        .getBytes(UTF_8));
+        form.writeBytes(zip);
+        form.writeBytes("\r\n--form-part--\r\n".getBytes(UTF_8));
+        api.request("POST", CONFIG + "/import")
+                .with("namespaceId", namespace)
+                .with("policy", policy)
+                .with("srcUser", "importer")
+                .body("multipart/form-data; boundary=form-part", form.toByteArray())
+                .send()
+                .expect(true);
+    }
+
+    String changeNamespace() {
+        String id = "dev";
+        Space old = model.namespaces.get(id);
+        if (old != null && choose.oneIn(2)) {
+            api.request("DELETE", NAMESPACE).with("namespaceId", id).send().expect(true);
+            model.namespaces.remove(id);
+            if (!model.isEmpty(id)) {
+                model.namespaces.put(id, new Space(old.name(), old.desc(), true));
+            }
+            return "remove namespace";
+        }
+        Space space = new Space(choose.of("Dev", "开发"), choose.of("", "it's ours"), false);
+        api.request(old == null || old.isRemoved() ? "POST" : "PUT", NAMESPACE)
+                .with("namespaceId", id)
+                .with("namespaceName", space.name())
+                .with("namespaceDesc", space.desc())
+                .send()
+                .expect(true);
+        model.namespaces.put(id, space);
+        return "set namespace " + space;
+    }
+
+    /** Creates a user, or changes what one may do. */
+    String changeAccounts() {
+        String user = choose.user();
+        if (!model.users.containsKey(user) || choose.oneIn(8)) {
+            return setPassword(user);
+        }
+        if (choose.oneIn(8)) {
+            api.request("DELETE", "/v3/auth/user").with("username", user).send().expect(true);
+            model.removeUser(user);
+            return "remove user " + user;
+        }
+        String role = choose.role();
+        return model.hasRole(role) && !choose.oneIn(3)
+                ? toggle(new Right(role, choose.of("public:*:*", "dev:G:*"), "rw"))
+                : toggle(new Membership(role, user));
+    }
+
+    private String setPassword(String user) {
+        String password = choose.of("first", "second");
+        boolean isNew = model.users.put(user, password) == null;
+        api.request(isNew ? "POST" : "PUT", "/v3/auth/user")
+                .with("username", user)
+                .with(isNew ? "password" : "newPassword", password)
+                .send()
+                .expect(true);
+        return "set password of " + user + " to " + password;
+    }
+
+    private String toggle(Membership one) {
+        api.request(toggle(model.roles, one), "/v3/auth/role")
+                .with("role", one.role())
+                .with("username", one.user())
+                .send()
+                .expect(true);
+        return "toggle " + one;
+    }
+
+    private String toggle(Right one) {
+        api.request(toggle(model.rights, one), "/v3/auth/permission")
+                .with("role", one.role())
+                .with("resource", one.resource())
+                .with("action", one.action())
+                .send()
+                .expect(true);
+        return "toggle " + one;
+    }
+
+    /** Adds or removes an element, and returns the method that does the same. */
+    private static <T> String toggle(Set<T> all, T one) {
+        if (all.add(one)) {
+            return "POST";
+        }
+        all.remove(one);
+        return "DELETE";
+    }
+}

@@ -1,0 +1,109 @@
+package dev.pharos.testkit.model;
+
+import dev.pharos.testkit.mysql.MariaDb;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+
+/** Database with the tables of one store, as an operator's client sees it. */
+final class Database implements AutoCloseable {
+    /** Option for the server, whose time zone is not that of the URL. */
+    static final String ZONE_OPTION = "--default-time-zone=+01:00";
+
+    /** Expression for the present time in the zone of the URL. */
+    static final String NOW_OF_URL = "UTC_TIMESTAMP() + INTERVAL 8 HOUR";
+
+    private final MariaDb server;
+    private final String name;
+    private final Connection connection;
+
+    /** Creates the database with empty tables. */
+    Database(MariaDb server, Store store) throws SQLException {
+        this.server = server;
+        this.name = store.name().toLowerCase(Locale.ROOT);
+        server.run(
+                "DROP DATABASE IF EXISTS "
+                        + name
+                        + "; CREATE DATABASE "
+                        + name
+                        + " CHARACTER SET utf8mb4");
+        server.run(name, store.tables().orElseThrow().statements());
+        this.connection = server.connect(name);
+        run("SET time_zone = '+01:00'");
+    }
+
+    /** Returns the settings with which a node uses it. */
+    Map<String, String> settings() {
+        return Map.of(
+                "spring.sql.init.platform",
+                "mysql",
+                "db.num",
+                "1",
+                // A busy machine must not end a query.
+                "db.url.0",
+                server.url(name)
+                        + "&serverTimezone=Asia/Shanghai&connectTimeout=60000&socketTimeout=60000",
+                "db.user",
+                MariaDb.USER,
+                "db.password",
+                MariaDb.PASSWORD);
+    }
+
+    /** Removes all rows, and the tables that nodes have added. */
+    void clear() {
+        run("DROP TABLE IF EXISTS pharos_state, pharos_change");
+        rows("SHOW TABLES").forEach(table -> run("DELETE FROM " + table.getFirst()));
+    }
+
+    /** Makes changes in one transaction. */
+    void together(Runnable changes) {
+        run("BEGIN");
+        changes.run();
+        run("COMMIT");
+    }
+
+    void run(String sql, String... values) {
+        try (PreparedStatement statement = prepare(sql, values)) {
+            statement.execute();
+        } catch (SQLException failure) {
+            throw new IllegalStateException(sql, failure);
+        }
+    }
+
+    /** Returns the rows of a query, with an empty text for null. */
+    List<List<String>> rows(String sql, String... values) {
+        try (PreparedStatement statement = prepare(sql, values);
+                ResultSet found = statement.executeQuery()) {
+            List<List<String>> rows = new ArrayList<>();
+            while (found.next()) {
+                List<String> row = new ArrayList<>();
+                for (int i = 1; i <= found.getMetaData().getColumnCount(); i++) {
+                    row.add(Objects.requireNonNullElse(found.getString(i), ""));
+                }
+                rows.add(row);
+            }
+            return rows;
+        } catch (SQLException failure) {
+            throw new IllegalStateException(sql, failure);
+        }
+    }
+
+    private PreparedStatement prepare(String sql, String... values) throws SQLException {
+        PreparedStatement statement = connection.prepareStatement(sql);
+        for (int i = 0; i < values.length; i++) {
+            statement.setString(i + 1, values[i]);
+        }
+        return statement;
+    }
+
+    @Override
+    public void close() throws SQLException {
+        connection.close();
+    }
+}

@@ -1,0 +1,91 @@
+package dev.pharos.testkit.model;
+
+import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.spi.NodeRuntime;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.random.RandomGenerator;
+
+/**
+ * Runtime whose periodic work, such as the scan for changes in the tables, runs when the test says
+ * so.
+ */
+final class HurriedRuntime implements NodeRuntime, AutoCloseable {
+    private static final Duration PERIOD_MIN = Duration.ofSeconds(1);
+    private static final Duration PERIOD_MAX = Duration.ofSeconds(30);
+
+    private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+    private final SystemRuntime system = new SystemRuntime((_, failure) -> failures.add(failure));
+
+    /** Periodic tasks, with the seconds that each has to wait. */
+    private final Map<Timed, Long> waiting = new ConcurrentHashMap<>();
+
+    private final AtomicLong count = new AtomicLong();
+
+    /** A task; the number tells several timers for one task apart. */
+    private record Timed(Runnable task, long number) {}
+
+    /** Runs the periodic tasks of the next seconds at once, on this thread. */
+    void hurry(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            for (Timed timed : List.copyOf(waiting.keySet())) {
+                waiting.computeIfPresent(timed, (_, left) -> left - 1);
+                if (waiting.remove(timed, 0L)) {
+                    timed.task().run();
+                }
+            }
+        }
+    }
+
+    /** Returns the exceptions that would have ended the node. */
+    List<Throwable> failures() {
+        return failures;
+    }
+
+    @Override
+    public Timer after(Duration delay, Executor executor, Runnable task) {
+        if (!executor.equals(tasks())
+                || delay.compareTo(PERIOD_MIN) < 0
+                || delay.compareTo(PERIOD_MAX) > 0) {
+            return system.after(delay, executor, task);
+        }
+        Timed timed = new Timed(task, count.incrementAndGet());
+        waiting.put(timed, delay.toSeconds());
+        return () -> waiting.remove(timed);
+    }
+
+    @Override
+    public long millis() {
+        return system.millis();
+    }
+
+    @Override
+    public long nanos() {
+        return system.nanos();
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return system.random();
+    }
+
+    @Override
+    public Executor loop(String name) {
+        return system.loop(name);
+    }
+
+    @Override
+    public Executor tasks() {
+        return system.tasks();
+    }
+
+    @Override
+    public void close() {
+        system.close();
+    }
+}

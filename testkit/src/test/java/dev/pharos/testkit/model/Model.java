@@ -1,0 +1,209 @@
+package dev.pharos.testkit.model;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What a node must have after some changes, in plain collections. */
+final class Model {
+    static final String PUBLIC = "public";
+    static final String GROUP = "G";
+    static final Membership ADMIN = new Membership("ROLE_ADMIN", "nacos");
+    static final List<String> NAMESPACES = List.of(PUBLIC, "dev");
+
+    private static final String RESTORE = "pharos restore";
+
+    final Map<Key, Version> formal = new HashMap<>();
+
+    /** Gray releases, by their names. */
+    final Map<Key, Map<String, Version>> grays = new HashMap<>();
+
+    /** Changes of all configurations, oldest first. */
+    final List<Entry> history = new ArrayList<>();
+
+    /** History entries as the node has shown them first, by their ids. */
+    final Map<String, Object> seenEntries = new HashMap<>();
+
+    final Map<String, Space> namespaces = new TreeMap<>();
+
+    /** Passwords, by user. */
+    final Map<String, String> users = new TreeMap<>();
+
+    final Set<Membership> roles = new HashSet<>();
+    final Set<Right> rights = new HashSet<>();
+
+    record Key(String namespace, String dataId) {}
+
+    /**
+     * Published version; an empty text stands for what it does not have.
+     *
+     * @param rule addresses or tag of a gray release
+     */
+    record Version(
+            String content,
+            String type,
+            String app,
+            String tags,
+            String desc,
+            String rule,
+            String user) {
+        /** Returns this as it is after a publish over another one, which keeps app and tags. */
+        Version over(Version old) {
+            return new Version(
+                    content,
+                    type,
+                    app.isEmpty() ? old.app : app,
+                    tags.isEmpty() ? old.tags : tags,
+                    desc,
+                    rule,
+                    user);
+        }
+
+        /** Returns whether another one differs in nothing but its author. */
+        boolean isSameAs(@Nullable Version other) {
+            return other != null && equals(other.by(user));
+        }
+
+        Version by(String other) {
+            return new Version(content, type, app, tags, desc, rule, other);
+        }
+    }
+
+    /**
+     * Entry of the history.
+     *
+     * @param version the new one for {@code I}, and the former one for {@code U} and {@code D}
+     * @param gray name of the gray release; empty for the formal version
+     * @param user author of the change
+     */
+    record Entry(Key key, String operation, Version version, String gray, String user) {}
+
+    /** Namespace; one that is removed stays listed while it has configurations. */
+    record Space(String name, String desc, boolean isRemoved) {}
+
+    record Membership(String role, String user) {}
+
+    record Right(String role, String resource, String action) {}
+
+    Model copy() {
+        Model copy = new Model();
+        copy.formal.putAll(formal);
+        grays.forEach((key, all) -> copy.grays(key).putAll(all));
+        copy.history.addAll(history);
+        copy.namespaces.putAll(namespaces);
+        copy.users.putAll(users);
+        copy.roles.addAll(roles);
+        copy.rights.addAll(rights);
+        return copy;
+    }
+
+    Optional<Version> formal(Key key) {
+        return Optional.ofNullable(formal.get(key));
+    }
+
+    Map<String, Version> grays(Key key) {
+        return grays.computeIfAbsent(key, _ -> new TreeMap<>());
+    }
+
+    void publish(Key key, Version version) {
+        replace(key, formal(key).map(version::over).orElse(version));
+    }
+
+    /** Sets the formal version, and keeps nothing of the former one. */
+    void replace(Key key, Version version) {
+        record(key, "", formal.put(key, version), version);
+    }
+
+    void publishGray(Key key, String name, Version version) {
+        record(key, name, grays(key).put(name, version), version);
+    }
+
+    private void record(Key key, String gray, @Nullable Version old, Version now) {
+        history.add(
+                new Entry(key, old == null ? "I" : "U", old == null ? now : old, gray, now.user()));
+    }
+
+    void remove(Key key, String user) {
+        Optional.ofNullable(formal.remove(key))
+                .ifPresent(old -> history.add(new Entry(key, "D", old, "", user)));
+    }
+
+    void removeGray(Key key, String name, String user) {
+        Optional.ofNullable(grays(key).remove(name))
+                .ifPresent(old -> history.add(new Entry(key, "D", old, name, user)));
+    }
+
+    /**
+     * Returns the model after the restore of a backup into a database, which keeps its history, and
+     * adds the versions that the backup replaces.
+     */
+    Model restoredFrom(Model backup, List<Key> keys) {
+        for (Key key : keys) {
+            Version wanted = backup.formal.get(key);
+            if (wanted == null) {
+                remove(key, RESTORE);
+            } else if (!wanted.isSameAs(formal.get(key))) {
+                replace(key, wanted);
+            }
+            backup.grays(key)
+                    .forEach(
+                            (name, gray) -> {
+                                if (!gray.isSameAs(grays(key).get(name))) {
+                                    publishGray(key, name, gray);
+                                }
+                            });
+            List.copyOf(grays(key).keySet()).stream()
+                    .filter(name -> !backup.grays(key).containsKey(name))
+                    .forEach(name -> removeGray(key, name, RESTORE));
+        }
+        Model restored = backup.copy();
+        restored.formal.putAll(formal);
+        grays.forEach((key, all) -> restored.grays(key).putAll(all));
+        restored.history.clear();
+        restored.history.addAll(history);
+        return restored;
+    }
+
+    boolean isEmpty(String namespace) {
+        return Stream.concat(
+                        formal.keySet().stream(),
+                        grays.keySet().stream().filter(key -> !grays(key).isEmpty()))
+                .noneMatch(key -> key.namespace().equals(namespace));
+    }
+
+    boolean isListed(String namespace) {
+        Space space = namespaces.get(namespace);
+        return namespace.equals(PUBLIC)
+                || (space != null && !(space.isRemoved() && isEmpty(namespace)));
+    }
+
+    boolean hasRole(String role) {
+        return roles.stream().anyMatch(one -> one.role().equals(role));
+    }
+
+    void removeUser(String user) {
+        users.remove(user);
+        roles.removeIf(one -> one.user().equals(user));
+    }
+
+    static String md5(String content) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("MD5").digest(content.getBytes(UTF_8)));
+        } catch (NoSuchAlgorithmException impossible) { // every JDK has it
+            throw new IllegalStateException(impossible);
+        }
+    }
+}

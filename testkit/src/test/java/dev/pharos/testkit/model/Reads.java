@@ -1,0 +1,363 @@
+package dev.pharos.testkit.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.testkit.golden.json.JsonReader;
+import dev.pharos.testkit.golden.json.JsonValue.Members;
+import dev.pharos.testkit.model.Model.Entry;
+import dev.pharos.testkit.model.Model.Key;
+import dev.pharos.testkit.model.Model.Membership;
+import dev.pharos.testkit.model.Model.Right;
+import dev.pharos.testkit.model.Model.Version;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Compares all that a node answers with the model. */
+record Reads(Api api, Store store, Model model) {
+    private static final String CONFIG = "/v3/admin/cs/config";
+    private static final String HISTORY = "/v3/admin/cs/history";
+    private static final Map<String, String> VERBS =
+            Map.of("I", "create", "U", "change", "D", "remove");
+
+    void compare() {
+        Set<Key> keys = new LinkedHashSet<>(Choices.KEYS);
+        keys.addAll(model.formal.keySet());
+        for (Key key : keys) {
+            formal(key);
+            grays(key);
+            history(key);
+        }
+        for (String namespace : Model.NAMESPACES) {
+            search(namespace, "", "", _ -> true);
+            search(namespace, "configTags", "blue", one -> one.tags().contains("blue"));
+            search(namespace, "appName", "shop", one -> one.app().equals("shop"));
+            search(namespace, "type", "yaml", one -> one.type().equals("yaml"));
+            export(namespace);
+        }
+        namespaces();
+        audit();
+        accounts();
+    }
+
+    /** Returns some members of an object, with an empty text for those that it lacks. */
+    private static List<String> texts(Members json, String... names) {
+        return Stream.of(names).map(name -> text(json, name)).toList();
+    }
+
+    private static String text(Members json, String name) {
+        return json.text(name).orElse("");
+    }
+
+    /** Checks that a time is in the right zone: all others are at least an hour away. */
+    private static void isRecent(Members json, String name) {
+        assertThat(json.number(name).orElseThrow().longValue())
+                .as("%s of %s", name, json)
+                .isCloseTo(System.currentTimeMillis(), within(Duration.ofMinutes(30).toMillis()));
+    }
+
+    private Api.Answer asClient(Key key, String tag) {
+        return api.get("/v1/cs/configs")
+                .with("tenant", key.namespace())
+                .with("group", Model.GROUP)
+                .with("dataId", key.dataId())
+                .with("tag", tag)
+                .send();
+    }
+
+    private void formal(Key key) {
+        Api.Answer content = asClient(key, "");
+        Api.Answer detail = api.get(CONFIG).of(key).send();
+        Version version = model.formal.get(key);
+        if (version == null) {
+            assertThat(List.of(content.status(), detail.status()))
+                    .as("absent %s", key)
+                    .containsOnly(404);
+            return;
+        }
+        isRecent(detail.data(), "createTime");
+        isRecent(detail.data(), "modifyTime");
+        assertThat(content.text()).as("content of %s", key).isEqualTo(version.content());
+        assertThat(
+                        texts(
+                                detail.data(),
+                                "content",
+                                "md5",
+                                "type",
+                                "appName",
+                                "configTags",
+                                "desc",
+                                "createUser"))
+                .as("details of %s", key)
+                .containsExactly(
+                        version.content(),
+                        Model.md5(version.content()),
+                        version.type(),
+                        version.app(),
+                        version.tags(),
+                        version.desc(),
+                        version.user());
+    }
+
+    private void grays(Key key) {
+        List<List<String>> expected = new ArrayList<>();
+        model.grays(key)
+                .forEach(
+                        (name, one) -> {
+                            expected.add(
+                                    List.of(
+                                            name,
+                                            one.rule(),
+                                            one.content(),
+                                            Model.md5(one.content()),
+                                            one.user()));
+                            if (!name.equals("beta")) {
+                                assertThat(asClient(key, one.rule()).text())
+                                        .as("%s of %s", name, key)
+                                        .isEqualTo(one.content());
+                            }
+                        });
+        assertThat(api.get("/v3/console/ops/config/gray").of(key).send().items())
+                .map(json -> texts(json, "name", "rule", "content", "md5", "modifyUser"))
+                .as("gray releases of %s", key)
+                .containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    /** Returns the entries that the store has room for, newest first. */
+    private Stream<Entry> entries() {
+        return model.history.reversed().stream()
+                .filter(entry -> entry.gray().isEmpty() || store.hasWholeHistory());
+    }
+
+    private void history(Key key) {
+        List<Members> entries =
+                api.get(HISTORY + "/list").of(key).wholeList().send().items().stream()
+                        .map(
+                                row ->
+                                        api.get(HISTORY)
+                                                .of(key)
+                                                .with("nid", text(row, "id"))
+                                                .send()
+                                                .data())
+                        .toList();
+        assertThat(entries)
+                .map(this::entry)
+                .as("history of %s", key)
+                .containsExactlyElementsOf(
+                        entries()
+                                .filter(entry -> entry.key().equals(key))
+                                .map(this::entry)
+                                .toList());
+        entries.forEach(entry -> isRecent(entry, "modifyTime"));
+        if (store.hasWholeHistory()) {
+            for (Members entry : entries) {
+                // Its number, times and all else stay as they were seen first.
+                assertThat(entry)
+                        .as("entry of %s", key)
+                        .isEqualTo(
+                                model.seenEntries.computeIfAbsent(text(entry, "id"), _ -> entry));
+            }
+        }
+    }
+
+    private List<String> entry(Entry entry) {
+        Version version = entry.version();
+        List<String> all =
+                new ArrayList<>(
+                        List.of(
+                                entry.operation(),
+                                version.content(),
+                                Model.md5(version.content()),
+                                version.app(),
+                                entry.user(),
+                                entry.gray(),
+                                version.rule()));
+        if (entry.gray().isEmpty() && store.hasWholeHistory()) {
+            all.addAll(List.of(version.user(), version.type(), version.tags(), version.desc()));
+        }
+        return all;
+    }
+
+    private List<String> entry(Members json) {
+        Members more = JsonReader.members(text(json, "extInfo"));
+        List<String> all = new ArrayList<>(List.of(text(json, "opType").strip()));
+        all.addAll(texts(json, "content", "md5", "appName", "srcUser", "grayName"));
+        all.add(
+                more.text("gray_rule")
+                        .map(rule -> text(JsonReader.members(rule), "expr"))
+                        .orElse(""));
+        if (text(json, "grayName").isEmpty() && store.hasWholeHistory()) {
+            all.addAll(texts(more, "src_user", "type", "config_tags", "c_desc"));
+        }
+        return all;
+    }
+
+    private Stream<Map.Entry<Key, Version>> formalIn(String namespace) {
+        return model.formal.entrySet().stream()
+                .filter(one -> one.getKey().namespace().equals(namespace));
+    }
+
+    private void search(String namespace, String name, String value, Predicate<Version> matches) {
+        assertThat(
+                        api.get(CONFIG + "/list")
+                                .with("namespaceId", namespace)
+                                .with(name, value)
+                                .wholeList()
+                                .send()
+                                .items())
+                .map(json -> texts(json, "dataId", "md5"))
+                .as("search in %s for %s=%s", namespace, name, value)
+                .containsExactlyInAnyOrderElementsOf(
+                        formalIn(namespace)
+                                .filter(one -> matches.test(one.getValue()))
+                                .map(
+                                        one ->
+                                                List.of(
+                                                        one.getKey().dataId(),
+                                                        Model.md5(one.getValue().content())))
+                                .toList());
+    }
+
+    private void export(String namespace) {
+        Map<String, String> expected = new TreeMap<>();
+        formalIn(namespace)
+                .forEach(
+                        one ->
+                                expected.put(
+                                        "G/" + one.getKey().dataId(), one.getValue().content()));
+        Map<String, String> files =
+                Zips.files(
+                        api.get(CONFIG + "/export").with("namespaceId", namespace).send().bytes());
+        files.keySet().removeIf(name -> !name.contains("/"));
+        assertThat(files).as("export of %s", namespace).isEqualTo(expected);
+    }
+
+    private void namespaces() {
+        assertThat(api.get("/v3/admin/core/namespace/list").send().items())
+                .filteredOn(json -> !text(json, "namespaceShowName").equals(Model.PUBLIC))
+                .map(json -> texts(json, "namespace", "namespaceShowName", "namespaceDesc"))
+                .as("namespaces")
+                .containsExactlyElementsOf(
+                        model.namespaces.entrySet().stream()
+                                .filter(one -> model.isListed(one.getKey()))
+                                .map(
+                                        one ->
+                                                List.of(
+                                                        one.getKey(),
+                                                        one.getValue().name(),
+                                                        one.getValue().desc()))
+                                .toList());
+    }
+
+    private void audit() {
+        assertThat(api.get("/v3/auth/audit").wholeList().send().items())
+                .map(json -> text(json, "user") + ": " + text(json, "change"))
+                .filteredOn(line -> line.contains(" config="))
+                .as("audit")
+                .containsExactlyInAnyOrderElementsOf(entries().map(Reads::auditLine).toList());
+    }
+
+    private static String auditLine(Entry entry) {
+        ConfigKey key =
+                new ConfigKey(
+                        Namespace.of(entry.key().namespace()), Model.GROUP, entry.key().dataId());
+        return entry.user()
+                + ": "
+                + VERBS.get(entry.operation())
+                + " config="
+                + key
+                + (entry.gray().isEmpty() ? "" : " gray=" + entry.gray());
+    }
+
+    private void accounts() {
+        assertThat(api.get("/v3/auth/user/list").wholeList().send().items())
+                .map(json -> text(json, "username"))
+                .as("users")
+                .containsExactlyInAnyOrderElementsOf(model.users.keySet());
+        assertThat(api.get("/v3/auth/role/list").wholeList().send().items())
+                .map(json -> new Membership(text(json, "role"), text(json, "username")))
+                .as("roles")
+                .containsExactlyInAnyOrderElementsOf(model.roles);
+        assertThat(api.get("/v3/auth/permission/list").wholeList().send().items())
+                .map(
+                        json ->
+                                new Right(
+                                        text(json, "role"),
+                                        text(json, "resource"),
+                                        text(json, "action")))
+                .as("permissions")
+                .containsExactlyInAnyOrderElementsOf(model.rights);
+        model.users.forEach(api::login);
+    }
+
+    /** Compares the tables, as a Nacos reads them. */
+    void compare(Database database) {
+        List<List<String>> rows = new ArrayList<>();
+        model.formal.forEach(
+                (key, one) ->
+                        SqlSteps.tenants(store, key)
+                                .forEach(
+                                        tenant ->
+                                                rows.add(
+                                                        List.of(
+                                                                tenant,
+                                                                key.dataId(),
+                                                                one.content(),
+                                                                Model.md5(one.content()),
+                                                                one.type(),
+                                                                one.app(),
+                                                                one.desc(),
+                                                                one.tags()))));
+        assertThat(
+                        database.rows(
+                                "SELECT tenant_id, data_id, content, md5, type, app_name, c_desc,"
+                                    + " (SELECT GROUP_CONCAT(tag_name ORDER BY nid) FROM"
+                                    + " config_tags_relation t WHERE t.id = c.id) FROM config_info"
+                                    + " c"))
+                .as("table config_info")
+                .containsExactlyInAnyOrderElementsOf(rows);
+        assertThat(
+                        database.rows(
+                                "SELECT data_id, gmt_modified FROM config_info WHERE"
+                                        + " ABS(TIMESTAMPDIFF(MINUTE, gmt_modified, "
+                                        + store.now()
+                                        + ")) > 30 UNION SELECT data_id, gmt_modified FROM"
+                                        + " his_config_info WHERE ABS(TIMESTAMPDIFF(MINUTE,"
+                                        + " gmt_modified, "
+                                        + Database.NOW_OF_URL
+                                        + ")) > 30"))
+                .as("times in the wrong zone")
+                .isEmpty();
+        assertThat(database.rows("SELECT username FROM users"))
+                .map(List::getFirst)
+                .as("table users")
+                .containsExactlyInAnyOrderElementsOf(model.users.keySet());
+        assertThat(database.rows("SELECT role, username FROM roles"))
+                .map(row -> new Membership(row.get(0), row.get(1)))
+                .as("table roles")
+                .containsExactlyInAnyOrderElementsOf(model.roles);
+        if (store.tables().orElseThrow().hasPermissions()) {
+            assertThat(database.rows("SELECT role, resource, action FROM permissions"))
+                    .as("table permissions")
+                    .containsExactlyInAnyOrderElementsOf(
+                            model.rights.stream()
+                                    .map(
+                                            one ->
+                                                    List.of(
+                                                            one.role(),
+                                                            one.resource()
+                                                                    .replaceFirst("^public:", ":"),
+                                                            one.action()))
+                                    .toList());
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package dev.pharos.testkit.model;
+
+import dev.pharos.testkit.model.Model.Entry;
+import dev.pharos.testkit.model.Model.Key;
+import dev.pharos.testkit.model.Model.Space;
+import dev.pharos.testkit.model.Model.Version;
+import java.util.List;
+
+/**
+ * Random changes in the tables, each made in the model too: as an operator makes them, or as a
+ * Nacos, which also writes the history. A step returns what it has done.
+ */
+record SqlSteps(Database database, Store store, Model model, Choices choose) {
+    private static final String PASSWORD = "by-sql";
+
+    /** Hash of {@link #PASSWORD}, with the lowest cost. */
+    static final String HASH = "$2a$04$abcdefghijklmnopqrstuuDt5Cr7d0/CvXOFakMNqhg4m1rLy.YBq";
+
+    private static final String MIRROR_USER = "nacos_namespace_migrate";
+    private static final String OF_KEY = " WHERE data_id = ? AND tenant_id = ?";
+
+    /** Fills the tables with what a Nacos has left in them. */
+    void prepare() {
+        addUser(Model.ADMIN.user());
+        database.run(
+                "INSERT INTO roles (username, role) VALUES (?, ?)",
+                Model.ADMIN.user(),
+                Model.ADMIN.role());
+        model.roles.add(Model.ADMIN);
+        publishAsNacos(new Key(Model.PUBLIC, "old"), choose.version());
+    }
+
+    /**
+     * Returns the values of {@code tenant_id} for the rows of a configuration, the main one first.
+     */
+    static List<String> tenants(Store store, Key key) {
+        if (!key.namespace().equals(Model.PUBLIC)) {
+            return List.of(key.namespace());
+        }
+        return store == Store.NACOS_3_0 ? List.of(Model.PUBLIC, "") : List.of("");
+    }
+
+    String publish() {
+        Key key = choose.key();
+        Version version = choose.version();
+        boolean isNacos = choose.oneIn(2);
+        if (version.isSameAs(model.formal.get(key))) {
+            return "nothing";
+        }
+        if (isNacos) {
+            publishAsNacos(key, version);
+        } else {
+            database.together(() -> write(key, version));
+            model.formal.put(key, version);
+        }
+        return (isNacos ? "Nacos publishes " : "SQL writes ") + key + " " + version;
+    }
+
+    private void publishAsNacos(Key key, Version version) {
+        model.replace(key, version);
+        database.together(
+                () -> {
+                    write(key, version);
+                    writeHistory(model.history.getLast());
+                });
+    }
+
+    private void write(Key key, Version version) {
+        String user = version.user();
+        for (String tenant : tenants(store, key)) {
+            database.run(
+                    "INSERT IGNORE INTO config_info (data_id, group_id, tenant_id, content,"
+                            + " gmt_create) VALUES (?, 'G', ?, '', "
+                            + store.now()
+                            + ")",
+                    key.dataId(),
+                    tenant);
+            database.run(
+                    "UPDATE config_info SET content = ?, md5 = ?, type = ?, app_name = ?, c_desc ="
+                            + " ?, src_user = ?, gmt_modified = "
+                            + store.now()
+                            + OF_KEY,
+                    version.content(),
+                    Model.md5(version.content()),
+                    version.type(),
+                    version.app(),
+                    version.desc(),
+                    user,
+                    key.dataId(),
+                    tenant);
+            database.run("DELETE FROM config_tags_relation" + OF_KEY, key.dataId(), tenant);
+            for (String tag :
+                    version.tags().isEmpty() ? new String[0] : version.tags().split(",")) {
+                database.run(
+                        "INSERT INTO config_tags_relation (id, tag_name, tag_type, data_id,"
+                            + " group_id, tenant_id) SELECT id, ?, '', data_id, group_id, tenant_id"
+                            + " FROM config_info"
+                                + OF_KEY,
+                        tag,
+                        key.dataId(),
+                        tenant);
+            }
+            user = MIRROR_USER;
+        }
+    }
+
+    private void writeHistory(Entry entry) {
+        Version version = entry.version();
+        database.run(
+                "INSERT IGNORE INTO his_config_info (id, data_id, group_id, tenant_id, app_name,"
+                    + " content, md5, op_type, src_user, gmt_modified) VALUES (0, ?, 'G', ?, ?, ?,"
+                    + " ?, ?, ?, "
+                        + Database.NOW_OF_URL
+                        + ")",
+                entry.key().dataId(),
+                tenants(store, entry.key()).getFirst(),
+                version.app(),
+                version.content(),
+                Model.md5(version.content()),
+                entry.operation(),
+                entry.user());
+        if (store.hasWholeHistory()) {
+            database.run(
+                    "UPDATE his_config_info SET ext_info = JSON_OBJECT('type', ?, 'config_tags', ?,"
+                            + " 'c_desc', ?, 'src_user', ?) WHERE nid = LAST_INSERT_ID()",
+                    version.type(),
+                    version.tags(),
+                    version.desc(),
+                    version.user());
+        }
+    }
+
+    String remove() {
+        Key key = choose.key();
+        boolean isNacos = choose.oneIn(2) && model.formal(key).isPresent();
+        database.together(
+                () -> {
+                    for (String tenant : tenants(store, key)) {
+                        database.run("DELETE FROM config_info" + OF_KEY, key.dataId(), tenant);
+                        database.run(
+                                "DELETE FROM config_tags_relation" + OF_KEY, key.dataId(), tenant);
+                    }
+                    if (isNacos) {
+                        model.remove(key, "ann");
+                        writeHistory(model.history.getLast());
+                    }
+                });
+        model.formal.remove(key);
+        return (isNacos ? "Nacos removes " : "SQL deletes ") + key;
+    }
+
+    String removeGrays() {
+        Key key = choose.key();
+        List<List<String>> tables = database.rows("SHOW TABLES LIKE 'config\\_info\\_%'");
+        database.together(
+                () -> {
+                    for (String tenant : tenants(store, key)) {
+                        tables.forEach(
+                                table ->
+                                        database.run(
+                                                "DELETE FROM " + table.getFirst() + OF_KEY,
+                                                key.dataId(),
+                                                tenant));
+                    }
+                });
+        model.grays(key).clear();
+        return "SQL deletes the gray releases of " + key;
+    }
+
+    String changeNamespace() {
+        Space space = new Space(choose.of("By SQL", "By hand"), "", false);
+        if (model.namespaces.remove("dev") != null) {
+            database.run("DELETE FROM tenant_info");
+            return "SQL deletes the namespace";
+        }
+        database.run(
+                "INSERT INTO tenant_info (kp, tenant_id, tenant_name, gmt_create, gmt_modified)"
+                        + " VALUES ('1', 'dev', ?, 1, 1)",
+                space.name());
+        model.namespaces.put("dev", space);
+        return "SQL adds namespace " + space;
+    }
+
+    String changeAccounts() {
+        String user = choose.user();
+        if (!model.users.containsKey(user)) {
+            addUser(user);
+            return "SQL adds user " + user;
+        }
+        if (choose.oneIn(2)) {
+            database.run("UPDATE users SET password = ? WHERE username = ?", HASH, user);
+            model.users.put(user, PASSWORD);
+            return "SQL sets password of " + user;
+        }
+        database.together(
+                () -> {
+                    database.run("DELETE FROM users WHERE username = ?", user);
+                    database.run("DELETE FROM roles WHERE username = ?", user);
+                });
+        model.removeUser(user);
+        return "SQL removes user " + user;
+    }
+
+    private void addUser(String user) {
+        database.run(
+                "INSERT INTO users (username, password, enabled) VALUES (?, ?, 1)", user, HASH);
+        model.users.put(user, PASSWORD);
+    }
+}
