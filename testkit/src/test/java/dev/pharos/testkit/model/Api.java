@@ -73,7 +73,7 @@ record Api(int port) {
             return this;
         }
 
-        Request of(Model.Key key) {
+        Request of(Model.ConfigName key) {
             return with("namespaceId", key.namespace())
                     .with("groupName", Model.GROUP)
                     .with("dataId", key.dataId());

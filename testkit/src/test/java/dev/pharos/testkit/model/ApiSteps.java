@@ -3,7 +3,7 @@ package dev.pharos.testkit.model;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.server.spi.Caller;
-import dev.pharos.testkit.model.Model.Key;
+import dev.pharos.testkit.model.Model.ConfigName;
 import dev.pharos.testkit.model.Model.Membership;
 import dev.pharos.testkit.model.Model.Right;
 import dev.pharos.testkit.model.Model.Space;
@@ -24,7 +24,7 @@ record ApiSteps(Api api, Model model, Choices choose) {
     private static final String NAMESPACE = "/v3/admin/core/namespace";
 
     String publish() {
-        Key key = choose.key();
+        ConfigName key = choose.key();
         Version version = choose.version();
         String expected = expectedMd5(model.formal(key));
         boolean isMet = isMet(expected, model.formal(key));
@@ -48,7 +48,7 @@ record ApiSteps(Api api, Model model, Choices choose) {
     }
 
     String publishGray() {
-        Key key = choose.key();
+        ConfigName key = choose.key();
         String tag = choose.of("", "", "t1", "t2");
         String addresses = tag.isEmpty() ? choose.of("127.0.0.8", "127.0.0.8,127.0.0.9") : "";
         String name = tag.isEmpty() ? "beta" : "tag_" + tag;
@@ -83,7 +83,7 @@ record ApiSteps(Api api, Model model, Choices choose) {
     }
 
     String remove() {
-        Key key = choose.key();
+        ConfigName key = choose.key();
         if (model.formal(key).isPresent() && choose.oneIn(2)) {
             api.request("DELETE", CONFIG + "/batch").with("ids", id(key)).send().expect(true);
         } else {
@@ -94,7 +94,7 @@ record ApiSteps(Api api, Model model, Choices choose) {
     }
 
     String removeGray() {
-        Key key = choose.key();
+        ConfigName key = choose.key();
         String name =
                 model.grays(key).isEmpty()
                         ? "tag_t1"
@@ -109,17 +109,17 @@ record ApiSteps(Api api, Model model, Choices choose) {
         return "remove gray " + key + " " + name;
     }
 
-    private String id(Key key) {
+    private String id(ConfigName key) {
         return api.get(CONFIG).of(key).send().data().text("id").orElseThrow();
     }
 
     /** Returns a key in a namespace that imports and clones accept. */
-    private Key target() {
-        Key key = choose.key();
-        return model.isListed(key.namespace()) ? key : new Key(Model.PUBLIC, key.dataId());
+    private ConfigName target() {
+        ConfigName key = choose.key();
+        return model.isListed(key.namespace()) ? key : new ConfigName(Model.PUBLIC, key.dataId());
     }
 
-    private boolean isStored(Key key, String policy) {
+    private boolean isStored(ConfigName key, String policy) {
         return policy.equals("OVERWRITE") || model.formal(key).isEmpty();
     }
 
@@ -128,8 +128,8 @@ record ApiSteps(Api api, Model model, Choices choose) {
     }
 
     String copy() {
-        Key from = choose.key();
-        Key to = target();
+        ConfigName from = choose.key();
+        ConfigName to = target();
         String policy = policy();
         Optional<Version> source = model.formal(from);
         if (source.isEmpty()) {
@@ -152,7 +152,7 @@ record ApiSteps(Api api, Model model, Choices choose) {
     }
 
     /** Stores a version as an import or a clone does, which keeps the description too. */
-    private void store(Key key, Version version) {
+    private void store(ConfigName key, Version version) {
         String desc =
                 version.desc().isEmpty()
                         ? model.formal(key).map(Version::desc).orElse("")
@@ -171,7 +171,7 @@ record ApiSteps(Api api, Model model, Choices choose) {
 
     /** Imports a file, with or without metadata. */
     String importZip() {
-        Key key = target();
+        ConfigName key = target();
         Version any = choose.version();
         Map<String, String> files = new HashMap<>(Map.of("G/" + key.dataId(), any.content()));
         String keptType =
@@ -204,8 +204,8 @@ record ApiSteps(Api api, Model model, Choices choose) {
     }
 
     String exportAndImport() {
-        Key from = choose.key();
-        Key to = new Key(target().namespace(), from.dataId());
+        ConfigName from = choose.key();
+        ConfigName to = new ConfigName(target().namespace(), from.dataId());
         Optional<Version> source = model.formal(from);
         if (source.isEmpty()) {
             return publish();

@@ -1,18 +1,18 @@
 package dev.pharos.testkit.model;
 
-import dev.pharos.testkit.model.Model.Key;
+import dev.pharos.testkit.model.Model.ConfigName;
 import dev.pharos.testkit.model.Model.Version;
 import java.util.List;
 import java.util.SplittableRandom;
 
 /** Random values from one seed. There are few of each kind, so that steps meet each other. */
 final class Choices {
-    static final List<Key> KEYS =
+    static final List<ConfigName> KEYS =
             List.of(
-                    new Key(Model.PUBLIC, "a.yml"),
-                    new Key(Model.PUBLIC, "b"),
-                    new Key("dev", "a.yml"),
-                    new Key("dev", "b"));
+                    new ConfigName(Model.PUBLIC, "a.yml"),
+                    new ConfigName(Model.PUBLIC, "b"),
+                    new ConfigName("dev", "a.yml"),
+                    new ConfigName("dev", "b"));
 
     private final SplittableRandom random;
 
@@ -33,7 +33,7 @@ final class Choices {
     }
 
     /** Returns a key; the first one more often, so that it gets a long history. */
-    Key key() {
+    ConfigName key() {
         return oneIn(3) ? KEYS.getFirst() : of(KEYS);
     }
 

@@ -25,13 +25,13 @@ final class Model {
 
     private static final String RESTORE = "pharos restore";
 
-    final Map<Key, Version> formal = new HashMap<>();
+    final Map<ConfigName, Version> formal = new HashMap<>();
 
     /** Gray releases, by their names. */
-    final Map<Key, Map<String, Version>> grays = new HashMap<>();
+    final Map<ConfigName, Map<String, Version>> grays = new HashMap<>();
 
     /** Changes of all configurations, oldest first. */
-    final List<Entry> history = new ArrayList<>();
+    final List<HistoryEntry> history = new ArrayList<>();
 
     /** History entries as the node has shown them first, by their ids. */
     final Map<String, Object> seenEntries = new HashMap<>();
@@ -44,7 +44,7 @@ final class Model {
     final Set<Membership> roles = new HashSet<>();
     final Set<Right> rights = new HashSet<>();
 
-    record Key(String namespace, String dataId) {}
+    record ConfigName(String namespace, String dataId) {}
 
     /**
      * Published version; an empty text stands for what it does not have.
@@ -88,7 +88,8 @@ final class Model {
      * @param gray name of the gray release; empty for the formal version
      * @param user author of the change
      */
-    record Entry(Key key, String operation, Version version, String gray, String user) {}
+    record HistoryEntry(
+            ConfigName key, String operation, Version version, String gray, String user) {}
 
     /** Namespace; one that is removed stays listed while it has configurations. */
     record Space(String name, String desc, boolean isRemoved) {}
@@ -109,48 +110,49 @@ final class Model {
         return copy;
     }
 
-    Optional<Version> formal(Key key) {
+    Optional<Version> formal(ConfigName key) {
         return Optional.ofNullable(formal.get(key));
     }
 
-    Map<String, Version> grays(Key key) {
+    Map<String, Version> grays(ConfigName key) {
         return grays.computeIfAbsent(key, _ -> new TreeMap<>());
     }
 
-    void publish(Key key, Version version) {
+    void publish(ConfigName key, Version version) {
         replace(key, formal(key).map(version::over).orElse(version));
     }
 
     /** Sets the formal version, and keeps nothing of the former one. */
-    void replace(Key key, Version version) {
+    void replace(ConfigName key, Version version) {
         record(key, "", formal.put(key, version), version);
     }
 
-    void publishGray(Key key, String name, Version version) {
+    void publishGray(ConfigName key, String name, Version version) {
         record(key, name, grays(key).put(name, version), version);
     }
 
-    private void record(Key key, String gray, @Nullable Version old, Version now) {
+    private void record(ConfigName key, String gray, @Nullable Version old, Version now) {
         history.add(
-                new Entry(key, old == null ? "I" : "U", old == null ? now : old, gray, now.user()));
+                new HistoryEntry(
+                        key, old == null ? "I" : "U", old == null ? now : old, gray, now.user()));
     }
 
-    void remove(Key key, String user) {
+    void remove(ConfigName key, String user) {
         Optional.ofNullable(formal.remove(key))
-                .ifPresent(old -> history.add(new Entry(key, "D", old, "", user)));
+                .ifPresent(old -> history.add(new HistoryEntry(key, "D", old, "", user)));
     }
 
-    void removeGray(Key key, String name, String user) {
+    void removeGray(ConfigName key, String name, String user) {
         Optional.ofNullable(grays(key).remove(name))
-                .ifPresent(old -> history.add(new Entry(key, "D", old, name, user)));
+                .ifPresent(old -> history.add(new HistoryEntry(key, "D", old, name, user)));
     }
 
     /**
      * Returns the model after the restore of a backup into a database, which keeps its history, and
      * adds the versions that the backup replaces.
      */
-    Model restoredFrom(Model backup, List<Key> keys) {
-        for (Key key : keys) {
+    Model restoredFrom(Model backup, List<ConfigName> keys) {
+        for (ConfigName key : keys) {
             Version wanted = backup.formal.get(key);
             if (wanted == null) {
                 remove(key, RESTORE);

@@ -7,8 +7,8 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.testkit.golden.json.JsonReader;
 import dev.pharos.testkit.golden.json.JsonValue.Members;
-import dev.pharos.testkit.model.Model.Entry;
-import dev.pharos.testkit.model.Model.Key;
+import dev.pharos.testkit.model.Model.ConfigName;
+import dev.pharos.testkit.model.Model.HistoryEntry;
 import dev.pharos.testkit.model.Model.Membership;
 import dev.pharos.testkit.model.Model.Right;
 import dev.pharos.testkit.model.Model.Version;
@@ -30,9 +30,9 @@ record Reads(Api api, Store store, Model model) {
             Map.of("I", "create", "U", "change", "D", "remove");
 
     void compare() {
-        Set<Key> keys = new LinkedHashSet<>(Choices.KEYS);
+        Set<ConfigName> keys = new LinkedHashSet<>(Choices.KEYS);
         keys.addAll(model.formal.keySet());
-        for (Key key : keys) {
+        for (ConfigName key : keys) {
             formal(key);
             grays(key);
             history(key);
@@ -65,7 +65,7 @@ record Reads(Api api, Store store, Model model) {
                 .isCloseTo(System.currentTimeMillis(), within(Duration.ofMinutes(30).toMillis()));
     }
 
-    private Api.Answer asClient(Key key, String tag) {
+    private Api.Answer asClient(ConfigName key, String tag) {
         return api.get("/v1/cs/configs")
                 .with("tenant", key.namespace())
                 .with("group", Model.GROUP)
@@ -74,7 +74,7 @@ record Reads(Api api, Store store, Model model) {
                 .send();
     }
 
-    private void formal(Key key) {
+    private void formal(ConfigName key) {
         Api.Answer content = asClient(key, "");
         Api.Answer detail = api.get(CONFIG).of(key).send();
         Version version = model.formal.get(key);
@@ -108,7 +108,7 @@ record Reads(Api api, Store store, Model model) {
                         version.user());
     }
 
-    private void grays(Key key) {
+    private void grays(ConfigName key) {
         List<List<String>> expected = new ArrayList<>();
         model.grays(key)
                 .forEach(
@@ -133,12 +133,12 @@ record Reads(Api api, Store store, Model model) {
     }
 
     /** Returns the entries that the store has room for, newest first. */
-    private Stream<Entry> entries() {
+    private Stream<HistoryEntry> entries() {
         return model.history.reversed().stream()
                 .filter(entry -> entry.gray().isEmpty() || store.hasWholeHistory());
     }
 
-    private void history(Key key) {
+    private void history(ConfigName key) {
         List<Members> entries =
                 api.get(HISTORY + "/list").of(key).wholeList().send().items().stream()
                         .map(
@@ -169,7 +169,7 @@ record Reads(Api api, Store store, Model model) {
         }
     }
 
-    private List<String> entry(Entry entry) {
+    private List<String> entry(HistoryEntry entry) {
         Version version = entry.version();
         List<String> all =
                 new ArrayList<>(
@@ -201,7 +201,7 @@ record Reads(Api api, Store store, Model model) {
         return all;
     }
 
-    private Stream<Map.Entry<Key, Version>> formalIn(String namespace) {
+    private Stream<Map.Entry<ConfigName, Version>> formalIn(String namespace) {
         return model.formal.entrySet().stream()
                 .filter(one -> one.getKey().namespace().equals(namespace));
     }
@@ -266,7 +266,7 @@ record Reads(Api api, Store store, Model model) {
                 .containsExactlyInAnyOrderElementsOf(entries().map(Reads::auditLine).toList());
     }
 
-    private static String auditLine(Entry entry) {
+    private static String auditLine(HistoryEntry entry) {
         ConfigKey key =
                 new ConfigKey(
                         Namespace.of(entry.key().namespace()), Model.GROUP, entry.key().dataId());

@@ -1,7 +1,7 @@
 package dev.pharos.testkit.model;
 
-import dev.pharos.testkit.model.Model.Entry;
-import dev.pharos.testkit.model.Model.Key;
+import dev.pharos.testkit.model.Model.ConfigName;
+import dev.pharos.testkit.model.Model.HistoryEntry;
 import dev.pharos.testkit.model.Model.Space;
 import dev.pharos.testkit.model.Model.Version;
 import java.util.List;
@@ -27,13 +27,13 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
                 Model.ADMIN.user(),
                 Model.ADMIN.role());
         model.roles.add(Model.ADMIN);
-        publishAsNacos(new Key(Model.PUBLIC, "old"), choose.version());
+        publishAsNacos(new ConfigName(Model.PUBLIC, "old"), choose.version());
     }
 
     /**
      * Returns the values of {@code tenant_id} for the rows of a configuration, the main one first.
      */
-    static List<String> tenants(Store store, Key key) {
+    static List<String> tenants(Store store, ConfigName key) {
         if (!key.namespace().equals(Model.PUBLIC)) {
             return List.of(key.namespace());
         }
@@ -41,7 +41,7 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
     }
 
     String publish() {
-        Key key = choose.key();
+        ConfigName key = choose.key();
         Version version = choose.version();
         boolean isNacos = choose.oneIn(2);
         if (version.isSameAs(model.formal.get(key))) {
@@ -56,7 +56,7 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
         return (isNacos ? "Nacos publishes " : "SQL writes ") + key + " " + version;
     }
 
-    private void publishAsNacos(Key key, Version version) {
+    private void publishAsNacos(ConfigName key, Version version) {
         model.replace(key, version);
         database.together(
                 () -> {
@@ -65,7 +65,7 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
                 });
     }
 
-    private void write(Key key, Version version) {
+    private void write(ConfigName key, Version version) {
         String user = version.user();
         for (String tenant : tenants(store, key)) {
             database.run(
@@ -104,7 +104,7 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
         }
     }
 
-    private void writeHistory(Entry entry) {
+    private void writeHistory(HistoryEntry entry) {
         Version version = entry.version();
         database.run(
                 "INSERT IGNORE INTO his_config_info (id, data_id, group_id, tenant_id, app_name,"
@@ -131,7 +131,7 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
     }
 
     String remove() {
-        Key key = choose.key();
+        ConfigName key = choose.key();
         boolean isNacos = choose.oneIn(2) && model.formal(key).isPresent();
         database.together(
                 () -> {
@@ -150,7 +150,7 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
     }
 
     String removeGrays() {
-        Key key = choose.key();
+        ConfigName key = choose.key();
         List<List<String>> tables = database.rows("SHOW TABLES LIKE 'config\\_info\\_%'");
         database.together(
                 () -> {

@@ -4,6 +4,7 @@ import dev.pharos.testkit.cluster.FreePorts;
 import dev.pharos.testkit.mysql.MariaDb;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Order(1)
 final class StoreLaws {
+    private static final List<Store> STORES = List.of(Store.values());
     private static final int SEEDS = 10;
     private static final int MANY = 2_000;
 
@@ -43,13 +45,13 @@ final class StoreLaws {
         int port = FreePorts.forNode();
         Map<Store, Database> databases = new EnumMap<>(Store.class);
         try (MariaDb server = MariaDb.start(folder.resolve("database"), Database.ZONE_OPTION)) {
-            for (Store store : Store.values()) {
+            for (Store store : STORES) {
                 if (store.tables().isPresent()) {
                     databases.put(store, new Database(server, store));
                 }
             }
             for (long seed = first; seed < end; seed++) {
-                Store store = Store.values()[Math.floorMod(seed, Store.values().length)];
+                Store store = STORES.get(Math.floorMod(seed, STORES.size()));
                 ModelRun run =
                         new ModelRun(
                                 folder.resolve("node"),
