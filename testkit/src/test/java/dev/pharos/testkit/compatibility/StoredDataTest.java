@@ -7,6 +7,8 @@ import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.golden.json.JsonReader;
 import dev.pharos.testkit.golden.json.JsonValue;
+import dev.pharos.testkit.mysql.MariaDb;
+import dev.pharos.testkit.mysql.NacosDatabase;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -15,15 +17,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that a data folder and a backup of storage format 1 open whole. The files were written by
- * the first released version, with the responses that it gave.
+ * Tests that the data folders, backups and databases of earlier releases open whole. The files were
+ * written by those releases, with the responses that they gave.
  */
 final class StoredDataTest {
     private static final Path STORED = Path.of("src", "test", "resources", "compatibility");
     private static final Path FORMAT_1 = STORED.resolve("format-1").toAbsolutePath();
+    private static final Path EMBEDDED_2 = STORED.resolve("format-2/embedded").toAbsolutePath();
+    private static final Path MYSQL_2 = STORED.resolve("format-2/mysql").toAbsolutePath();
+
+    /** Password of all users in format 2. */
+    private static final String PASSWORD = "Kept-password-1";
+
+    /** Would change the health that was recorded. */
+    private static final String NO_CHECKS = "--set=pharos.registry.allowed-networks=";
+
+    private static final String WITH_LOGIN = "--set=nacos.core.auth.enabled=true";
 
     /** For as long as a busy machine takes to compare all responses. */
     private static final String KEEP_INSTANCES = "--set=pharos.registry.restart-grace=1h";
@@ -31,42 +44,89 @@ final class StoredDataTest {
     private static final Path NODES = Path.of("target", "stored-data").toAbsolutePath();
 
     @Test
-    void opensADataFolder() throws Exception {
+    void opensADataFolderOfFormat1() throws Exception {
         try (NodeProcess node = NodeProcess.start(NODES.resolve("folder"), KEEP_INSTANCES)) {
-            node.stop();
-            Path data = node.folder().resolve("data");
-            Files.move(data, node.folder().resolve("unused"));
-            Path packed = FORMAT_1.resolve("data.tar.gz");
-            Process tar =
-                    new ProcessBuilder("tar", "-xzf", packed.toString())
-                            .directory(node.folder().toFile())
-                            .inheritIO()
-                            .start();
-            assertThat(tar.waitFor()).isZero();
-            node.restart();
-            assertResponses(node, _ -> true);
+            unpack(FORMAT_1, node);
+            assertResponses(FORMAT_1, node, _ -> true);
         }
     }
 
     @Test
-    void restoresABackup() throws Exception {
+    void restoresABackupOfFormat1() throws Exception {
         try (NodeProcess node = NodeProcess.start(NODES.resolve("backup"))) {
-            node.stop();
-            String data = node.folder().resolve("data").toString();
-            String backup = FORMAT_1.resolve("backup").toString();
-            CliProcess.Result restored =
-                    CliProcess.types("restore", backup, "--data", data, "--force");
-            assertThat(restored.status()).as(restored.text()).isZero();
-            node.restart();
+            restore(FORMAT_1, node);
             // A backup has no ephemeral instances, so the list of all services is shorter.
-            assertResponses(node, path -> !path.endsWith("/service/list"));
+            assertResponses(FORMAT_1, node, path -> !path.endsWith("/service/list"));
         }
     }
 
-    private static void assertResponses(NodeProcess node, Predicate<String> paths)
+    @Test
+    void opensADataFolderAndBackupsOfFormat2() throws Exception {
+        try (NodeProcess node =
+                NodeProcess.start(NODES.resolve("embedded-2"), WITH_LOGIN, NO_CHECKS)) {
+            unpack(EMBEDDED_2, node);
+            assertResponses(EMBEDDED_2, node, _ -> true);
+            restore(EMBEDDED_2, node);
+            assertResponses(EMBEDDED_2, node, _ -> true);
+            restore(MYSQL_2, node);
+            assertResponses(MYSQL_2, node, _ -> true);
+        }
+    }
+
+    @Test
+    void opensADatabaseOfFormat2() throws Exception {
+        try (MariaDb server = MariaDb.start(NODES.resolve("database-2"))) {
+            NacosDatabase.create(server);
+            String[] flags =
+                    Stream.concat(
+                                    Stream.of(WITH_LOGIN, NO_CHECKS),
+                                    Stream.of(NacosDatabase.flags(server)))
+                            .toArray(String[]::new);
+            try (NodeProcess node = NodeProcess.start(NODES.resolve("mysql-2"), flags)) {
+                node.stop();
+                // The first line is for MariaDB's own client.
+                String dump = Files.readString(MYSQL_2.resolve("database.sql"));
+                server.run("nacos", dump.substring(dump.indexOf('\n')));
+                unpack(MYSQL_2, node);
+                assertResponses(MYSQL_2, node, _ -> true);
+                restore(MYSQL_2, node);
+                assertResponses(MYSQL_2, node, _ -> true);
+                node.stop();
+                NacosDatabase.create(server);
+                restore(MYSQL_2, node);
+                assertResponses(MYSQL_2, node, _ -> true);
+            }
+        }
+    }
+
+    /** Starts the node again with the stored data folder. */
+    private static void unpack(Path stored, NodeProcess node) throws Exception {
+        node.stop();
+        Files.move(node.folder().resolve("data"), node.folder().resolve("unused"));
+        Process tar =
+                new ProcessBuilder("tar", "-xzf", stored.resolve("data.tar.gz").toString())
+                        .directory(node.folder().toFile())
+                        .inheritIO()
+                        .start();
+        assertThat(tar.waitFor()).isZero();
+        node.restart();
+    }
+
+    /** Starts the node again from the stored backup. */
+    private static void restore(Path stored, NodeProcess node) {
+        node.stop();
+        String data = node.folder().resolve("data").toString();
+        CliProcess.Result restored =
+                CliProcess.types(
+                        "restore", stored.resolve("backup").toString(), "--data", data, "--force");
+        assertThat(restored.status()).as(restored.text()).isZero();
+        node.restart();
+    }
+
+    private static void assertResponses(Path stored, NodeProcess node, Predicate<String> paths)
             throws IOException {
         JsonValue recorded =
-                JsonReader.find(Files.readString(FORMAT_1.resolve("expected.json"))).orElseThrow();
+                JsonReader.find(Files.readString(stored.resolve("expected.json"))).orElseThrow();
         try (Curl curl = new Curl(node.address())) {
             for (JsonValue step : ((JsonValue.Elements) recorded).elements()) {
                 JsonValue.Members request = (JsonValue.Members) step;
@@ -83,6 +143,8 @@ final class StoredDataTest {
         ((JsonValue.Members) request.find("query").orElseThrow())
                 .members()
                 .forEach((name, value) -> query.addAll(List.of(name, plain(value))));
+        request.text("user")
+                .ifPresent(user -> query.addAll(List.of("accessToken", token(curl, user))));
         HttpResponse<String> response = curl.send("GET", path, query.toArray(String[]::new));
         assertThat(response.statusCode())
                 .as(path + query)
@@ -92,8 +154,17 @@ final class StoredDataTest {
             assertThat(response.body()).as(path + query).isEqualTo(text);
         } else {
             JsonValue found = JsonReader.find(response.body()).orElseThrow();
-            assertThat(isContained(expected, found)).as(path + query + ": " + found).isTrue();
+            assertThat(isContained(expected, found))
+                    .as(path + query + ": " + response.body())
+                    .isTrue();
         }
+    }
+
+    private static String token(Curl curl, String user) {
+        String login = curl.ask("POST", "/v1/auth/login", "username", user, "password", PASSWORD);
+        return ((JsonValue.Members) JsonReader.find(login).orElseThrow())
+                .text("accessToken")
+                .orElseThrow();
     }
 
     private static String plain(JsonValue value) {

@@ -190,17 +190,23 @@ final class DatabaseLossTest {
     @Test
     void holdsTheRemovalOfManyRows() {
         for (int i = 0; i < 11; i++) {
-            publish(first, "c" + i, "content");
+            publish(first, "c" + i, "content", "config_tags", "c" + i);
         }
         awaitContent(second, "c10", "content");
-        server.run("nacos", "DELETE FROM config_info");
+        server.run("nacos", "TRUNCATE config_info");
         for (NodeProcess node : List.of(first, second)) {
             await().atMost(SOON).until(() -> health(node).contains("removals-held"));
             assertThat(read(node, "c3").body()).isEqualTo("content");
         }
 
         runAsPrinted(second, "write-back");
-        assertThat(server.rows("nacos", "SELECT id FROM config_info")).hasSize(11);
+        assertThat(
+                        server.rows(
+                                "nacos",
+                                "SELECT c.data_id = t.tag_name FROM config_info c JOIN"
+                                    + " config_tags_relation t USING (id)"))
+                .hasSize(11)
+                .containsOnly(List.of("1"));
         publish(first, "c0", "goes on");
         assertThat(health(first) + health(second)).doesNotContain("removals-held");
         assertThat(

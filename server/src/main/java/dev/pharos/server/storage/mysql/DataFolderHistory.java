@@ -2,7 +2,6 @@ package dev.pharos.server.storage.mysql;
 
 import dev.pharos.core.config.HistoryRow;
 import java.sql.SQLException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -22,10 +21,7 @@ record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow
      */
     void copyTo(Session session, ChangeLog changes) throws SQLException {
         long revision = changes.lock(session).revision();
-        boolean hasOthers =
-                !session.query("SELECT nid FROM his_config_info LIMIT 1", row -> row.number(1))
-                        .isEmpty();
-        if (rows.isEmpty() || hasOthers) {
+        if (rows.isEmpty() || !Tables.isEmpty(session, "his_config_info")) {
             session.rollback();
             return;
         }
@@ -40,16 +36,14 @@ record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow
     void write(Session session) throws SQLException {
         HistoryTable table = new HistoryTable(TableColumns.read(session));
         PublicTenant tenants = new PublicTenant(false); // tables without history are not of 3.x
-        List<HistoryRow> inOrder =
-                rows.stream().sorted(Comparator.comparingLong(HistoryRow::number)).toList();
-        for (int from = 0; from < inOrder.size(); from += SENT_AT_ONCE) {
+        for (int from = 0; from < rows.size(); from += SENT_AT_ONCE) {
             WriteBatch batch = new WriteBatch();
-            int to = Math.min(from + SENT_AT_ONCE, inOrder.size());
-            for (HistoryRow row : inOrder.subList(from, to)) {
+            int to = Math.min(from + SENT_AT_ONCE, rows.size());
+            for (HistoryRow row : rows.subList(from, to)) {
                 String tenant = tenants.written(row.key().namespace()).getFirst();
                 bodies.apply(row.number())
                         .map(body -> new HistoryRow.RowWithBody(row, body))
-                        .ifPresent(whole -> table.write(batch, whole, tenant, 0));
+                        .ifPresent(whole -> table.copy(batch, whole, tenant));
             }
             batch.send(session);
         }

@@ -198,12 +198,7 @@ final class FormalTable {
             Optional<Stored> old =
                     rows.stream().filter(one -> one.tenant().equals(tenant)).findFirst();
             RowId id;
-            Row key =
-                    new Row()
-                            .with("data_id", config.key().dataId())
-                            .with("group_id", config.key().group())
-                            .with("tenant_id", tenant)
-                            .time("gmt_create", config.created().atMillis(), zone);
+            Row key = key(config, tenant);
             if (old.isPresent()) {
                 id = RowId.of(old.get().config().id());
                 batch.change(NAME, key.with("id", id), row);
@@ -219,6 +214,33 @@ final class FormalTable {
             user = PublicTenant.MIRROR_USER; // of the second row, if there is one
         }
         return mainId;
+    }
+
+    /** Adds a configuration with its own id to a table that was empty. */
+    void insert(WriteBatch batch, Configuration config) {
+        String tenant = tenants.written(config.key().namespace()).getFirst();
+        RowId id = RowId.of(config.id());
+        batch.append(
+                NAME,
+                key(config, tenant)
+                        .with("id", id)
+                        .and(row(config, config.modified().author().user())));
+        config.metadata()
+                .tags()
+                .ifPresent(tags -> writeLabels(batch, id, tenant, config.key(), tags));
+    }
+
+    /** Deletes the tags of rows that were deleted by hand; a new row could get their id. */
+    static void removeOrphanedTags(Session session) throws SQLException {
+        session.update("DELETE FROM " + LABELS + " WHERE id NOT IN (SELECT id FROM " + NAME + ")");
+    }
+
+    private Row key(Configuration config, String tenant) {
+        return new Row()
+                .with("data_id", config.key().dataId())
+                .with("group_id", config.key().group())
+                .with("tenant_id", tenant)
+                .time("gmt_create", config.created().atMillis(), zone);
     }
 
     private Row row(Configuration config, String user) {

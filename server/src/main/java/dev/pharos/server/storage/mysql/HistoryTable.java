@@ -150,11 +150,24 @@ final class HistoryTable {
      * @param id id of the configuration; 0 if it is new
      */
     RowId write(WriteBatch batch, HistoryRow.RowWithBody change, String tenant, long id) {
-        HistoryRow row = change.row();
-        boolean hasGray = columns.has(NAME, "gray_name");
-        if (row.gray().isPresent() && !hasGray) {
-            return RowId.of(CommitStamp.NO_ROW);
+        return hasPlaceFor(change.row())
+                ? batch.insert(NAME, values(change, tenant, id))
+                : RowId.of(CommitStamp.NO_ROW);
+    }
+
+    /** Writes a row with its own number, into a table that was empty: a batch keeps no order. */
+    void copy(WriteBatch batch, HistoryRow.RowWithBody change, String tenant) {
+        if (hasPlaceFor(change.row())) {
+            batch.append(NAME, values(change, tenant, 0).with("nid", change.row().number()));
         }
+    }
+
+    private boolean hasPlaceFor(HistoryRow row) {
+        return row.gray().isEmpty() || columns.has(NAME, "gray_name");
+    }
+
+    private Row values(HistoryRow.RowWithBody change, String tenant, long id) {
+        HistoryRow row = change.row();
         Author author = row.changed().author();
         Row values =
                 new Row()
@@ -179,7 +192,7 @@ final class HistoryTable {
         if (row.gray().isPresent()) {
             values.with("publish_type", GRAY).with("gray_name", row.gray().get().name());
         }
-        return batch.insert(NAME, values);
+        return values;
     }
 
     /**

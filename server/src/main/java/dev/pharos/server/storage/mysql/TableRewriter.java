@@ -56,6 +56,7 @@ final class TableRewriter {
      */
     int write(StateDifference difference, LongFunction<Optional<HistoryRow.Body>> bodies)
             throws SQLException {
+        FormalTable.removeOrphanedTags(session);
         List<ConfigCommand> ofNamespaces = difference.ofNamespaces();
         for (ConfigCommand command : ofNamespaces) {
             apply(List.of(command)); // two may be for one namespace

@@ -216,14 +216,7 @@ final class Tables {
 
     /** Adds a configuration to empty tables, with its own id and times and without history. */
     void insert(Transaction to, ConfigView view) throws SQLException {
-        String tenant = tenants.written(view.key().namespace()).getFirst();
-        view.formal()
-                .ifPresent(
-                        config ->
-                                formal.write(
-                                        to.batch(),
-                                        config,
-                                        List.of(new FormalTable.Stored(tenant, config))));
+        view.formal().ifPresent(config -> formal.insert(to.batch(), config));
         for (GrayRelease release : view.grays()) {
             gray.write(to.session(), to.batch(), view.key(), release);
         }
