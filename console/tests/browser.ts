@@ -116,3 +116,9 @@ export async function screenshot(page: Page, name: string): Promise<void> {
   mkdirSync(SCREENSHOTS, { recursive: true });
   await page.screenshot({ path: `${SCREENSHOTS}${name}.png` });
 }
+
+/** Takes a picture of the first page, as a failed test has left it. */
+export async function screenshotFailure(browser: Browser, test: string): Promise<void> {
+  const path = `${SCREENSHOTS}failed-${test.replace(/\W+/g, '-')}.png`;
+  await browser.contexts()[0]?.pages()[0]?.screenshot({ path });
+}

@@ -32,7 +32,7 @@ const withoutPolls = (page: Page) =>
     globalThis.setInterval = (() => 0) as unknown as typeof setInterval;
   });
 
-test('the page of another node shows the new leader', async () => {
+test('the page of another node shows the new leader, and then the lost majority', async () => {
   const all = nodes();
   const before = await vi.waitUntil(() => leaderAt(all[0]?.url ?? ''), WAIT);
   const leader = all.find((node) => node.url.includes(`:${before.split(':')[1] ?? ''}/`));
@@ -53,4 +53,15 @@ test('the page of another node shows the new leader', async () => {
   await page.locator(`tr:has([data-role=LEADER]):not(:has-text("${before}"))`).waitFor();
   await page.getByText('Unreachable', { exact: true }).waitFor();
   await screenshot(page, 'leader-killed');
+
+  process.kill(all.find((node) => node !== leader && node !== other)?.pid ?? NaN, 'SIGKILL');
+  await page.getByText('pharos restore last.backup --force').first().waitFor();
+  await page.getByRole('link', { name: 'Services' }).click();
+  const banner = page.locator('[data-refused=all]');
+  await banner.getByText('Configurations, namespaces, persistent instances').waitFor();
+  await page.getByRole('button', { name: '中文' }).click();
+  await page.getByRole('link', { name: '集群' }).click();
+  await banner.getByText('3 个节点中 1 个可达，至少需要 2 个').waitFor();
+  await screenshot(page, 'no-majority-zh');
+  await expect.poll(() => banner.innerText(), WAIT).not.toMatch(/[a-z]{3}/i);
 });

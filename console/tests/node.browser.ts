@@ -43,7 +43,7 @@ const button = (name: string | RegExp) => page.getByRole('button', { name });
 const CONFIG = 'configs/edit?namespaceId=public&groupName=DEFAULT_GROUP&dataId=shop.yaml';
 
 async function write(text: string): Promise<void> {
-  await page.locator('.cm-content').click();
+  await page.locator('.content-tab .cm-content').click();
   await page.keyboard.press('Control+a');
   await page.keyboard.insertText(text);
 }
@@ -54,7 +54,7 @@ test('the first visitor chooses the password', async () => {
   await screenshot(page, 'login');
   await button('Set the password and log in').click();
   await page.getByRole('heading', { name: 'Overview' }).waitFor();
-  token = await page.evaluate(() => sessionStorage.getItem('pharos.token') ?? '');
+  token = await page.evaluate(() => localStorage.getItem('pharos.token') ?? '');
   expect(token).not.toBe('');
 });
 
@@ -73,6 +73,7 @@ test('a registered service appears without a reload', async () => {
 test('an instance is taken offline and online', async () => {
   const takesCalls = page.getByRole('switch', { name: 'Takes calls' });
   await takesCalls.click();
+  await button('Switch off').click();
   await page.getByText('Clients no longer call the instance').waitFor();
   const list = () => call('GET', 'v1/ns/instance/list', { serviceName: 'shop' });
   expect(await list()).not.toContain('20.18.7.10');
@@ -106,6 +107,7 @@ test('two people’s changes are joined', async () => {
   const config = { dataId: 'shop.yaml', group: 'DEFAULT_GROUP', type: 'yaml', content };
   expect(await call('POST', 'v1/cs/configs', config)).toBe('true');
   await button('Compare and join').click();
+  await page.getByText('the same lines in 1 place.').waitFor();
   await page.getByText('Keep mine').click();
   await screenshot(page, 'conflict');
   await button('Put the result into the editor').click();
@@ -122,9 +124,7 @@ test('a content reaches some addresses first', async () => {
   await page.getByText('Only to some addresses').click();
   await page.getByRole('textbox', { name: 'Addresses' }).fill('10.0.0.5');
   await button(/^Publish$/).click();
-  await page.getByText('Published', { exact: true }).last().waitFor();
-  await page.getByRole('tab', { name: 'Gray releases' }).click();
-  await page.getByText('10.0.0.5').waitFor();
+  await page.locator('.card').getByText('10.0.0.5').waitFor();
   await page.getByText('onerror').first().waitFor();
   await screenshot(page, 'gray');
   await button('End it').click();
@@ -136,7 +136,7 @@ test('a former content comes back', async () => {
   await page.getByRole('tab', { name: 'History' }).click();
   await button('Compare').last().click();
   await screenshot(page, 'history');
-  await button('Roll back to this content').click();
+  await button('Roll back to this version').click();
   await page.getByText('Rolled back').waitFor();
   const config = { dataId: 'shop.yaml', group: 'DEFAULT_GROUP' };
   expect(await call('GET', 'v1/cs/configs', config)).toBe(YAML);
@@ -156,7 +156,12 @@ test('an export is imported again', async () => {
     mimeType: 'application/zip',
     buffer: await import('node:fs/promises').then((fs) => fs.readFile(file)),
   });
-  await page.getByRole('dialog').getByRole('button', { name: 'Import' }).click();
+  const [progress] = await Promise.all([
+    page.waitForResponse(/config\/import/),
+    page.getByRole('dialog').getByRole('button', { name: 'Import' }).click(),
+  ]);
+  // Without it, nginx holds the progress back until the end.
+  expect(progress.headers()['x-accel-buffering']).toBe('no');
   await page.getByText('1 written').waitFor();
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).last().click();
   await page.getByRole('link', { name: 'shop.yaml' }).waitFor();

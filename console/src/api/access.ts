@@ -1,4 +1,4 @@
-import { call, send } from './http';
+import { call, callBare } from './http';
 import type { Page } from './types';
 
 const BASE = 'v3/auth';
@@ -10,10 +10,11 @@ export interface Login {
   username: string;
 }
 
-export async function logIn(username: string, password: string): Promise<Login> {
-  const response = await send('POST', `${BASE}/user/login`, { form: { username, password } });
-  return (await response.json()) as Login;
-}
+export const logIn = (username: string, password: string): Promise<Login> =>
+  callBare('POST', `${BASE}/user/login`, { form: { username, password } });
+
+export const changeOwnPassword = (oldPassword: string, newPassword: string): Promise<string> =>
+  call('PUT', 'v1/auth/password', { form: { oldPassword, newPassword } });
 
 export const createAdmin = (password: string): Promise<{ username: string; password: string }> =>
   call('POST', `${BASE}/user/admin`, { form: { password } });
@@ -46,8 +47,20 @@ export interface AuditEntry {
   change: string;
 }
 
-export const listAudit = (page: { pageNo: number; pageSize: number }): Promise<Page<AuditEntry>> =>
-  call('GET', 'v3/console/ops/audit', { query: page });
+export interface AuditFilter {
+  user: string;
+  text: string;
+  /** `configs`, `others`, or empty for all. */
+  subject: string;
+  pageNo: number;
+  pageSize: number;
+}
+
+export const listAudit = (filter: AuditFilter): Promise<Page<AuditEntry>> =>
+  call('GET', 'v3/console/ops/audit', { query: { ...filter } });
+
+/** Has every right, and cannot be given away. */
+export const ADMIN_ROLE = 'ROLE_ADMIN';
 
 interface Search {
   pageNo: number;
@@ -55,8 +68,9 @@ interface Search {
   search: 'blur';
 }
 
-export const listUsers = (query: Search & { username: string }): Promise<Page<{ username: string }>> =>
-  call('GET', `${BASE}/user/list`, { query: { ...query } });
+export const listUsers = (
+  query: Search & { username: string },
+): Promise<Page<{ username: string }>> => call('GET', `${BASE}/user/list`, { query: { ...query } });
 
 export const createUser = (username: string, password: string): Promise<string> =>
   call('POST', `${BASE}/user`, { form: { username, password } });
@@ -67,8 +81,9 @@ export const changePassword = (username: string, newPassword: string): Promise<s
 export const removeUser = (username: string): Promise<string> =>
   call('DELETE', `${BASE}/user`, { query: { username } });
 
-export const listRoles = (query: Search & { username: string; role: string }): Promise<Page<RoleBinding>> =>
-  call('GET', `${BASE}/role/list`, { query: { ...query } });
+export const listRoles = (
+  query: Search & { username: string; role: string },
+): Promise<Page<RoleBinding>> => call('GET', `${BASE}/role/list`, { query: { ...query } });
 
 export const addRole = ({ role, username }: RoleBinding): Promise<string> =>
   call('POST', `${BASE}/role`, { form: { role, username } });

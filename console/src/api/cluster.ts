@@ -1,10 +1,7 @@
-import { call, send } from './http';
+import { call, callBare } from './http';
 import type { ClusterStatus, Namespace, ServerState } from './types';
 
-export async function readState(): Promise<ServerState> {
-  const response = await send('GET', 'v3/console/server/state');
-  return (await response.json()) as ServerState;
-}
+export const readState = (): Promise<ServerState> => callBare('GET', 'v3/console/server/state');
 
 export const readCluster = (): Promise<ClusterStatus> => call('GET', 'v3/console/ops/cluster');
 

@@ -2,80 +2,81 @@ import { readEvents } from './events';
 import { ApiError, call, send, unwrap, type Parameters } from './http';
 import type {
   ConfigDetail,
+  ConfigFields,
   ConfigKey,
   ConfigSummary,
+  DeletedConfig,
+  Export,
   GrayRelease,
-  HistoryDetail,
-  HistoryEntry,
   ImportResult,
   ListeningClient,
   Page,
+  Remark,
+  Version,
 } from './types';
 
 const BASE = 'v3/console/cs';
+const OPS = 'v3/console/ops/config';
 
+/** Sending or receiving an archive takes its time. */
+const ARCHIVE_SILENCE_MILLIS = 300_000;
+
+/** Parts of texts, in upper or lower case; with a `*`, a pattern for the whole text. */
 export interface ConfigFilter {
   namespaceId: string;
-  dataId: string;
-  groupName: string;
-  appName: string;
-  configTags: string;
-  type: string;
-  content: string;
+  dataId?: string;
+  groupName?: string;
+  appName?: string;
+  configTags?: string;
+  type?: string;
+  content?: string;
+  grayOnly?: boolean;
   pageNo: number;
   pageSize: number;
 }
-
-/** Wraps a name in wildcards, unless it has some. */
-const contains = (text: string): string =>
-  text === '' || text.includes('*') ? text : `*${text}*`;
-
-const criteria = ({ content, ...rest }: ConfigFilter) => ({
-  ...rest,
-  search: 'blur',
-  dataId: contains(rest.dataId),
-  groupName: contains(rest.groupName),
-  configDetail: contains(content),
-});
 
 export const listConfigs = (
   filter: ConfigFilter,
   signal?: AbortSignal,
 ): Promise<Page<ConfigSummary>> =>
-  call('GET', `${BASE}/config/list`, { query: criteria(filter), ...(signal ? { signal } : {}) });
+  call('GET', `${OPS}/list`, { query: { ...filter }, ...(signal ? { signal } : {}) });
+
+export const listDeleted = (filter: ConfigFilter): Promise<Page<DeletedConfig>> =>
+  call('GET', `${OPS}/deleted`, { query: { ...filter } });
 
 /** Returns null when there is none. */
 export const readConfig = (key: ConfigKey): Promise<ConfigDetail | null> =>
   call('GET', `${BASE}/config`, { query: { ...key } });
 
-export interface Publication extends ConfigKey {
-  content: string;
-  type: string;
-  desc?: string;
-  appName?: string;
-  configTags?: string;
-  /** Publishes to clients with this tag alone. */
-  tag?: string;
+interface Origin {
+  /** The md5 of the content to replace, or null for none: another one there makes it fail. */
+  replaces?: string | null | undefined;
+  /** History row that the fields come from. */
+  row?: string | undefined;
 }
 
-/** The md5 that a new configuration replaces. */
-const ABSENT = '';
-
-/**
- * Publishes a configuration.
- *
- * @param expectedMd5 of the content to replace: another one there makes it fail
- * @param addresses publishes to clients at these addresses alone
- */
-export async function publish(
-  publication: Publication,
-  { expectedMd5, addresses }: { expectedMd5?: string; addresses?: string } = {},
+/** Publishes to all clients. What is not among the fields stays as it is. */
+export function publish(
+  key: ConfigKey,
+  fields: Partial<ConfigFields>,
+  { replaces, row }: Origin,
 ): Promise<boolean> {
   const headers: Record<string, string> = {};
-  if (expectedMd5 !== undefined && expectedMd5 !== ABSENT) headers['casMd5'] = expectedMd5;
-  if (addresses !== undefined) headers['betaIps'] = addresses;
-  return call('POST', `${BASE}/config`, { form: { ...publication }, headers });
+  if (replaces === null) headers['If-None-Match'] = '*';
+  else if (replaces !== undefined) headers['If-Match'] = replaces;
+  return call('PATCH', OPS, { form: { ...key, ...fields, row }, headers });
 }
+
+/** Publishes a content to some clients alone. */
+export const publishGray = (
+  key: ConfigKey,
+  content: string,
+  { kind, rule }: Pick<GrayRelease, 'kind' | 'rule'>,
+): Promise<boolean> =>
+  call('POST', `${BASE}/config`, {
+    form: { ...key, content, tag: kind === 'tag' ? rule : undefined },
+    headers: kind === 'address' ? { betaIps: rule } : {},
+  });
 
 export const removeConfig = (key: ConfigKey): Promise<boolean> =>
   call('DELETE', `${BASE}/config`, { query: { ...key } });
@@ -84,43 +85,43 @@ export const removeConfigs = (ids: string[]): Promise<boolean> =>
   call('DELETE', `${BASE}/config/batchDelete`, { query: { ids: ids.join(',') } });
 
 export const listGrayReleases = (key: ConfigKey): Promise<GrayRelease[]> =>
-  call('GET', 'v3/console/ops/config/gray', { query: { ...key } });
+  call('GET', `${OPS}/gray`, { query: { ...key } });
 
 export const endGrayRelease = (key: ConfigKey, release: GrayRelease): Promise<boolean> =>
   release.kind === 'address'
     ? call('DELETE', `${BASE}/config/beta`, { query: { ...key } })
     : call('DELETE', `${BASE}/config`, { query: { ...key, tag: release.rule } });
 
+/** `grayCount` of all listeners receive a gray release. */
 export const listListeningClients = (
   key: ConfigKey,
   pageNo: number,
   pageSize: number,
-): Promise<Page<ListeningClient>> =>
-  call('GET', 'v3/console/ops/config/listeners', { query: { ...key, pageNo, pageSize } });
+): Promise<Page<ListeningClient> & { grayCount: number }> =>
+  call('GET', `${OPS}/listeners`, { query: { ...key, pageNo, pageSize } });
 
-export const countListeners = async (key: ConfigKey): Promise<number> =>
-  (await listListeningClients(key, 1, 1)).totalCount;
-
-export const listHistory = (
+export const listVersions = (
   key: ConfigKey,
   pageNo: number,
   pageSize: number,
-): Promise<Page<HistoryEntry>> =>
-  call('GET', `${BASE}/history/list`, { query: { ...key, pageNo, pageSize } });
+): Promise<Page<Version>> =>
+  call('GET', `${OPS}/versions`, { query: { ...key, pageNo, pageSize } });
 
-export const readHistory = (key: ConfigKey, nid: string): Promise<HistoryDetail> =>
-  call('GET', `${BASE}/history`, { query: { ...key, nid } });
+export const readVersion = (key: ConfigKey, row: string): Promise<ConfigFields> =>
+  call('GET', `${OPS}/version`, { query: { ...key, row } });
 
-async function exportConfigs(query: Parameters): Promise<Blob> {
-  const response = await send('GET', `${BASE}/config/export2`, { query });
-  return response.blob();
-}
+const download = (path: string, query: Parameters): Promise<Export> =>
+  send('GET', path, { query, silenceMillis: ARCHIVE_SILENCE_MILLIS }, async (response) => ({
+    file: await response.blob(),
+    graysLeftOut: Number(response.headers.get('Gray-Releases-Left-Out') ?? 0),
+  }));
 
 /** Returns a ZIP file of all configurations that a search finds. */
-export const exportFound = (filter: ConfigFilter): Promise<Blob> => exportConfigs(criteria(filter));
+export const exportFound = (filter: ConfigFilter): Promise<Export> =>
+  download(`${OPS}/export`, { ...filter });
 
-export const exportSelected = (configs: ConfigSummary[]): Promise<Blob> =>
-  exportConfigs({ ids: configs.map((one) => one.id).join(',') });
+export const exportSelected = (configs: ConfigSummary[]): Promise<Export> =>
+  download(`${BASE}/config/export2`, { ids: configs.map((one) => one.id).join(',') });
 
 /** Observer of a change of many configurations. */
 export interface Run {
@@ -128,8 +129,15 @@ export interface Run {
   onProgress: (written: number, total: number) => void;
 }
 
+/** Reads the answer of an import or a copy; one that stored nothing may still name the reasons. */
+function resultOf(status: number, text: string): ImportResult {
+  const { data } = JSON.parse(text) as { data?: Partial<ImportResult> | null };
+  const hasReasons = data?.unrecognizedData !== undefined || data?.ignoredData !== undefined;
+  return (hasReasons ? data : unwrap(status, text)) as ImportResult;
+}
+
 /** Imports a file. The server stops where it is when the signal aborts. */
-export async function importConfigs(
+export function importConfigs(
   file: File,
   namespaceId: string,
   policy: string,
@@ -138,15 +146,18 @@ export async function importConfigs(
   const body = new FormData();
   body.set('file', file);
   const query = { namespaceId, policy };
-  const response = await send('POST', 'v3/console/ops/config/import', { query, body, signal });
-  let result: string | undefined;
-  await readEvents(response, (event) => {
-    const { written, total } = JSON.parse(event) as { written?: number; total?: number };
-    if (written !== undefined && total !== undefined) onProgress(written, total);
-    else result = event;
+  const options = { query, body, signal, silenceMillis: ARCHIVE_SILENCE_MILLIS };
+  return send('POST', `${OPS}/import`, options, async (response, onPiece) => {
+    let result: string | undefined;
+    const onEvent = (event: string) => {
+      const { written, total } = JSON.parse(event) as { written?: number; total?: number };
+      if (written !== undefined && total !== undefined) onProgress(written, total);
+      else result = event;
+    };
+    await readEvents(response, onEvent, onPiece);
+    if (result === undefined) throw new ApiError(0, 0, '');
+    return resultOf(response.status, result);
   });
-  if (result === undefined) throw new ApiError(0, 0, '');
-  return unwrap(response.status, result) as ImportResult;
 }
 
 /** How many configurations are copied at a time. */
@@ -159,26 +170,37 @@ export async function cloneConfigs(
   configs: ConfigSummary[],
   { signal, onProgress }: Run,
 ): Promise<ImportResult> {
-  const all = { succCount: 0, skipCount: 0, failData: [], skipData: [] } as Required<
-    Pick<ImportResult, 'succCount' | 'skipCount' | 'failData' | 'skipData'>
-  >;
+  const all = {
+    succCount: 0,
+    failData: [] as Remark[],
+    skipData: [] as Remark[],
+    unrecognizedData: [] as Remark[],
+    grayData: [] as Remark[],
+  };
   for (let done = 0; done < configs.length; done += COPIED) {
     onProgress(done, configs.length);
     signal.throwIfAborted();
-    if (all.failData.length > 0) {
-      const left = configs.slice(done).map(({ dataId, groupName }) => ({ dataId, group: groupName }));
+    if (policy === 'ABORT' && all.failData.length > 0) {
+      const reason = 'the import had stopped before it';
+      const left = configs
+        .slice(done)
+        .map(({ dataId, groupName }) => ({ dataId, group: groupName, reason }));
       all.skipData.push(...left);
       break;
     }
-    const result = await call<ImportResult>('POST', `${BASE}/config/clone`, {
+    const options = {
       query: { targetNamespaceId, policy },
       json: configs
         .slice(done, done + COPIED)
         .map(({ id, dataId, groupName }) => ({ cfgId: id, dataId, group: groupName })),
-    });
+    };
+    const result = await send('POST', `${BASE}/config/clone`, options, async (response) =>
+      resultOf(response.status, await response.text()),
+    );
     all.succCount += result.succCount;
-    all.failData.push(...(result.failData ?? []));
-    all.skipData.push(...(result.skipData ?? []));
+    for (const list of ['failData', 'skipData', 'unrecognizedData', 'grayData'] as const) {
+      all[list].push(...(result[list] ?? []));
+    }
   }
-  return { ...all, skipCount: all.skipData.length };
+  return all;
 }

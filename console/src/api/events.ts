@@ -20,7 +20,7 @@ export function takeEvents(buffer: string): { events: string[]; rest: string } {
 export async function readEvents(
   response: Response,
   onEvent: (event: string) => void,
-  onPiece: () => void = () => undefined,
+  onPiece: () => void,
 ): Promise<void> {
   const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
   if (!reader) return;

@@ -9,14 +9,24 @@ export class ApiError extends Error {
     this.name = 'ApiError';
   }
 
+  /** A proxy answers without a code; the node itself has one for a change of unknown outcome. */
   get isUnreachable(): boolean {
-    return this.status === 0 || this.status === 502 || this.status === 504;
+    return this.status === 0 || (this.code === 0 && (this.status === 502 || this.status === 504));
   }
 
   get isDenied(): boolean {
     return this.status === 401 || this.status === 403;
   }
 }
+
+/** A request that was given up because the server said nothing for too long. */
+export class SilenceError extends ApiError {
+  constructor(readonly seconds: number) {
+    super(0, 0, '');
+  }
+}
+
+const SILENCE_MAX_MILLIS = 30_000;
 
 export type Parameters = Record<string, string | number | boolean | undefined>;
 
@@ -27,7 +37,12 @@ interface Options {
   body?: FormData;
   headers?: Record<string, string>;
   signal?: AbortSignal;
+  /** How long the server may say nothing. */
+  silenceMillis?: number;
 }
+
+/** Reads a response; one that takes long calls `onPiece` for each sign of life. */
+type Reader<T> = (response: Response, onPiece: () => void) => Promise<T>;
 
 /** The envelope of the interface's answers. Code 0 means success. */
 interface Result<T> {
@@ -56,10 +71,40 @@ function encode(parameters: Parameters): URLSearchParams {
   return encoded;
 }
 
-/** Sends a request to a path below the page's own folder, and returns the raw response. */
-export async function send(method: string, path: string, options: Options = {}): Promise<Response> {
+/** Sends a request to a path below the page's own folder, and reads its response. */
+export async function send<T>(
+  method: string,
+  path: string,
+  options: Options,
+  read: Reader<T>,
+): Promise<T> {
+  const { signal, silenceMillis = SILENCE_MAX_MILLIS } = options;
+  signal?.throwIfAborted();
+  const abort = new AbortController();
+  const stop = () => abort.abort();
+  signal?.addEventListener('abort', stop);
+  let timer = setTimeout(stop, silenceMillis);
+  const waitAnew = () => {
+    clearTimeout(timer);
+    timer = setTimeout(stop, silenceMillis);
+  };
+  try {
+    return await read(await fetchAccepted(method, path, options, abort.signal), waitAnew);
+  } catch (error) {
+    signal?.throwIfAborted();
+    if (abort.signal.aborted) throw new SilenceError(silenceMillis / 1000);
+    // Browsers report a broken connection as a TypeError.
+    throw error instanceof TypeError ? new ApiError(0, 0, '') : error;
+  } finally {
+    clearTimeout(timer);
+    signal?.removeEventListener('abort', stop);
+  }
+}
+
+async function fetchAccepted(method: string, path: string, options: Options, signal: AbortSignal) {
   const query = encode(options.query ?? {}).toString();
   const headers: Record<string, string> = { ...options.headers };
+  const sentToken = token;
   if (token) headers['Authorization'] = `Bearer ${token}`;
   let body: BodyInit | null = options.body ?? null;
   if (options.form) body = encode(options.form);
@@ -67,25 +112,18 @@ export async function send(method: string, path: string, options: Options = {}):
     body = JSON.stringify(options.json);
     headers['Content-Type'] = 'application/json';
   }
-  let response: Response;
-  try {
-    response = await fetch(query ? `${path}?${query}` : path, {
-      method,
-      headers,
-      body,
-      signal: options.signal ?? null,
-    });
-  } catch (error) {
-    if (error instanceof DOMException && error.name === 'AbortError') throw error;
-    throw new ApiError(0, 0, '');
-  }
-  if (!response.ok) {
-    const failure = readFailure(response.status, await response.text());
-    // A refused right and an ended login have the same status; only the latter asks for a login.
-    if (response.status === 401 || /\blog in\b/.test(failure.message)) onDenied();
-    throw failure;
-  }
-  return response;
+  const response = await fetch(query ? `${path}?${query}` : path, {
+    method,
+    headers,
+    body,
+    signal,
+  });
+  if (response.ok) return response;
+  const failure = readFailure(response.status, await response.text());
+  // A refused right and an ended login have the same status; only the latter asks for a login.
+  const hasEnded = response.status === 401 || /\blog in\b/.test(failure.message);
+  if (hasEnded && token === sentToken) onDenied();
+  throw failure;
 }
 
 /** Reads the message out of an error, which comes as JSON of several forms, or as text. */
@@ -103,10 +141,17 @@ export function readFailure(status: number, text: string): ApiError {
 }
 
 /** Sends a request and returns the data in its envelope. */
-export async function call<T>(method: string, path: string, options: Options = {}): Promise<T> {
-  const response = await send(method, path, options);
-  return unwrap(response.status, await response.text()) as T;
-}
+export const call = <T>(method: string, path: string, options: Options = {}): Promise<T> =>
+  send(
+    method,
+    path,
+    options,
+    async (response) => unwrap(response.status, await response.text()) as T,
+  );
+
+/** Sends a request whose answer has no envelope. */
+export const callBare = <T>(method: string, path: string, options: Options = {}): Promise<T> =>
+  send(method, path, options, (response) => response.json() as Promise<T>);
 
 /** Returns the data in the envelope of an answer. */
 export function unwrap(status: number, text: string): unknown {

@@ -1,6 +1,7 @@
 import { call } from './http';
 import type {
   Instance,
+  Override,
   Page,
   ServiceCluster,
   ServiceDetail,
@@ -10,18 +11,23 @@ import type {
 } from './types';
 
 const BASE = 'v3/console/ns';
+const OPS = 'v3/console/ops';
 
 export interface ServiceFilter {
   namespaceId: string;
-  serviceNameParam: string;
-  groupNameParam: string;
-  ignoreEmptyService: boolean;
+  name?: string;
+  group?: string;
+  withInstances?: boolean;
   pageNo: number;
   pageSize: number;
 }
 
 export const listServices = (filter: ServiceFilter): Promise<Page<ServiceSummary>> =>
-  call('GET', `${BASE}/service/list`, { query: { ...filter } });
+  call('GET', `${OPS}/service/list`, { query: { ...filter } });
+
+/** Lists services of all namespaces that nobody can call, or that have a dead instance. */
+export const listTroubledServices = (pageSize: number): Promise<Page<ServiceSummary>> =>
+  call('GET', `${OPS}/service/troubled`, { query: { pageSize } });
 
 export const readService = (key: ServiceKey): Promise<ServiceDetail> =>
   call('GET', `${BASE}/service`, { query: { ...key } });
@@ -29,6 +35,7 @@ export const readService = (key: ServiceKey): Promise<ServiceDetail> =>
 export interface ServiceSettings {
   protectThreshold: number;
   metadata: Record<string, string>;
+  selector: ServiceDetail['selector'];
   ephemeral?: boolean;
 }
 
@@ -36,7 +43,7 @@ const settingsForm = (key: ServiceKey, settings: ServiceSettings) => ({
   ...key,
   ...settings,
   metadata: JSON.stringify(settings.metadata),
-  selector: JSON.stringify({ type: 'none' }),
+  selector: JSON.stringify(settings.selector ?? { type: 'none' }),
 });
 
 export const createService = (key: ServiceKey, settings: ServiceSettings): Promise<string> =>
@@ -65,22 +72,31 @@ export const listInstances = (
   clusterName: string,
   pageNo: number,
   pageSize: number,
-): Promise<Page<Instance>> =>
-  call('GET', `${BASE}/instance/list`, { query: { ...key, clusterName, pageNo, pageSize } });
+): Promise<Page<Instance> & { service: ServiceSummary }> =>
+  call('GET', `${OPS}/instance/list`, { query: { ...key, clusterName, pageNo, pageSize } });
 
-export const updateInstance = (key: ServiceKey, instance: Instance): Promise<string> =>
-  call('PUT', `${BASE}/instance`, {
-    form: {
-      ...key,
-      ip: instance.ip,
-      port: instance.port,
-      clusterName: instance.clusterName,
-      weight: instance.weight,
-      enabled: instance.enabled,
-      ephemeral: instance.ephemeral,
-      metadata: JSON.stringify(instance.metadata),
-    },
+const placeOf = (key: ServiceKey, { ip, port, clusterName }: Instance) => ({
+  ...key,
+  ip,
+  port,
+  clusterName,
+});
+
+/** Overrides the given properties alone. */
+export const overrideInstance = (
+  key: ServiceKey,
+  instance: Instance,
+  { metadata, ...others }: Partial<Override>,
+): Promise<string> =>
+  call('PATCH', `${OPS}/instance`, {
+    form: { ...placeOf(key, instance), ...others, metadata: metadata && JSON.stringify(metadata) },
   });
+
+export const resetOverride = (key: ServiceKey, instance: Instance): Promise<string> =>
+  call('DELETE', `${OPS}/instance/override`, { query: placeOf(key, instance) });
+
+export const removePersistentInstance = (key: ServiceKey, instance: Instance): Promise<string> =>
+  call('DELETE', `${OPS}/instance`, { query: placeOf(key, instance) });
 
 export const listSubscribers = (
   key: ServiceKey,

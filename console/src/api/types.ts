@@ -25,24 +25,45 @@ export interface Namespace {
   type: number;
 }
 
-export interface ConfigSummary {
+export interface ConfigSummary extends ConfigKey {
   id: string;
-  namespaceId: string;
-  groupName: string;
-  dataId: string;
-  md5: string | null;
-  type: string | null;
-  appName: string | null;
-  createTime: number;
+  type: string;
+  appName: string;
   modifyTime: number;
+  grayCount: number;
 }
 
-export interface ConfigDetail extends ConfigSummary {
+/** Author and time of a change; the time is 0 if it is not known. */
+export interface Stamp {
+  at: number;
+  user: string;
+  ip: string;
+}
+
+export interface DeletedConfig extends ConfigKey, Stamp {
+  grayCount: number;
+}
+
+/** What a person can change of a configuration. */
+export interface ConfigFields {
   content: string;
+  type: string;
+  desc: string;
+  appName: string;
+  /** Separated by commas. */
+  configTags: string;
+}
+
+export interface ConfigDetail extends ConfigKey {
+  md5: string;
+  content: string;
+  type: string;
   desc: string | null;
-  createUser: string | null;
-  createIp: string | null;
+  appName: string | null;
   configTags: string | null;
+  modifyTime: number;
+  /** Author of the last change. */
+  createUser: string | null;
 }
 
 export interface ConfigKey {
@@ -61,16 +82,12 @@ export interface GrayRelease {
   modifyTime: number;
 }
 
-export interface HistoryEntry extends ConfigSummary {
-  srcIp: string | null;
-  srcUser: string | null;
-  /** I: created, U: changed, D: removed; followed by spaces. */
-  opType: string;
-  publishType: string | null;
-}
-
-export interface HistoryDetail extends HistoryEntry {
-  content: string;
+/** A publication with its content, or a removal with the content that it removed. */
+export interface Version extends Stamp {
+  operation: 'INSERT' | 'UPDATE' | 'DELETE';
+  /** History row that has the content; absent for the current content. */
+  row?: string;
+  gray?: Pick<GrayRelease, 'name' | 'kind' | 'rule'>;
 }
 
 /** Client that listens to a configuration, with the md5 of the content that it has. */
@@ -82,22 +99,38 @@ export interface ListeningClient {
   md5: string;
 }
 
+/** What an import or a copy says about a configuration, or about a file that is none. */
+export type Remark = { reason?: string } & (
+  { dataId: string; group: string } | { itemName: string }
+);
+
 export interface ImportResult {
   succCount: number;
-  skipCount: number;
-  failData?: { dataId: string; group: string }[];
-  skipData?: { dataId: string; group: string }[];
-  unrecognizedCount?: number;
-  unrecognizedData?: { itemName: string }[];
+  failData?: Remark[];
+  skipData?: Remark[];
+  unrecognizedData?: Remark[];
+  /** Files that a system or an editor has added. */
+  ignoredData?: Remark[];
+  /** Files that were stored in another encoding than they had. */
+  convertedData?: Remark[];
+  /** Gray releases that were not copied. */
+  grayData?: Remark[];
 }
 
-export interface ServiceSummary {
-  name: string;
-  groupName: string;
+/** A ZIP file, and the number of gray releases that it has no place for. */
+export interface Export {
+  file: Blob;
+  graysLeftOut: number;
+}
+
+export interface ServiceSummary extends ServiceKey {
   clusterCount: number;
-  ipCount: number;
-  healthyInstanceCount: number;
-  triggerFlag: string;
+  instanceCount: number;
+  /** Instances that are healthy, switched on, and have a weight. */
+  callableCount: number;
+  disabledCount: number;
+  unhealthyCount: number;
+  isProtected: boolean;
 }
 
 export interface ServiceKey {
@@ -137,6 +170,18 @@ export interface Instance {
   ephemeral: boolean;
   clusterName: string;
   serviceName: string;
+  metadata: Record<string, string>;
+  /** What decides its health, or what a check finds now. */
+  check: 'SELF_REPORTED' | 'NOT_CHECKED' | 'NOT_ALLOWED' | 'ALIVE' | 'NO_RESPONSE' | 'REFUSED';
+  /** Absent if the node has not seen it fail. */
+  unhealthySince?: number;
+  override?: Override;
+}
+
+/** What an operator has set over the registration of an instance. */
+export interface Override {
+  enabled?: boolean;
+  weight?: number;
   metadata: Record<string, string>;
 }
 
@@ -182,10 +227,16 @@ export interface NodeResources {
 
 export interface ClusterStatus {
   standalone: boolean;
-  /** Why durable writes are refused; null if they are accepted. */
-  refusal: string | null;
+  refusals: Refusal[];
   nodes: ClusterNode[];
   findings: Finding[];
+}
+
+/** Reason why changes are refused: of configurations and namespaces, of all else, or both. */
+export interface Refusal {
+  changes: 'configs' | 'others' | 'all';
+  reason: string;
+  hasNoLeader: boolean;
 }
 
 export interface Finding {

@@ -4,7 +4,7 @@ import enUS from 'antd/locale/en_US';
 import zhCN from 'antd/locale/zh_CN';
 import { useEffect, useMemo } from 'react';
 import { HashRouter } from 'react-router';
-import { ApiError } from '../api/http';
+import { ApiError, SilenceError } from '../api/http';
 import { LanguageContext, translator, type Language } from '../i18n';
 import { AppearanceContext } from './appearance';
 import { Gate } from './Gate';
@@ -20,10 +20,15 @@ const queries = new QueryClient({
   defaultOptions: {
     queries: {
       staleTime: 5_000,
+      // A browser that believes itself offline would let requests wait without an end.
+      networkMode: 'always',
       refetchOnWindowFocus: true,
       // A refusal stays one; what did not arrive may the next time.
       retry: (failures, error) =>
-        failures < 2 && error instanceof ApiError && error.isUnreachable,
+        failures < 2 &&
+        error instanceof ApiError &&
+        error.isUnreachable &&
+        !(error instanceof SilenceError),
       retryDelay: 400,
     },
   },
@@ -51,8 +56,8 @@ export function App() {
       componentSize="middle"
       button={{ autoInsertSpace: false }}
     >
-      <AntApp className="app" message={{ maxCount: 3 }}>
-        <LanguageContext value={translation}>
+      <LanguageContext value={translation}>
+        <AntApp className="app" message={{ maxCount: 3 }}>
           <AppearanceContext value={look}>
             <QueryClientProvider client={queries}>
               <HashRouter>
@@ -60,8 +65,8 @@ export function App() {
               </HashRouter>
             </QueryClientProvider>
           </AppearanceContext>
-        </LanguageContext>
-      </AntApp>
+        </AntApp>
+      </LanguageContext>
     </ConfigProvider>
   );
 }

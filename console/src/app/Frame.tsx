@@ -6,7 +6,6 @@ import {
   FileTextOutlined,
   GlobalOutlined,
   LaptopOutlined,
-  LogoutOutlined,
   MenuOutlined,
   MoonOutlined,
   SearchOutlined,
@@ -14,17 +13,20 @@ import {
   TeamOutlined,
 } from '@ant-design/icons';
 import { useIsFetching, type Query } from '@tanstack/react-query';
-import { Button, Drawer, Dropdown, Select, Spin, Tooltip } from 'antd';
+import { Button, Drawer, Select, Spin, Tooltip } from 'antd';
 import { lazy, Suspense, useEffect, useState, type ReactNode } from 'react';
 import { Navigate, NavLink, Route, Routes, useLocation } from 'react-router';
+import { pathIn, rememberAddress } from '../components/paths';
 import { QuickOpen } from '../components/QuickOpen';
 import { plain } from '../components/text';
 import { useTranslation, type Text } from '../i18n';
 import { useLook } from './appearance';
+import { DraftBanner, StatusBanner } from './Banners';
 import { ErrorBoundary } from './ErrorBoundary';
 import { useLiveUpdates, type Connection } from './live';
 import { Logo } from './Logo';
 import { useScope, useSession } from './session';
+import { UserMenu } from './UserMenu';
 
 const OverviewPage = lazy(() => import('../pages/OverviewPage'));
 const ConfigsPage = lazy(() => import('../pages/ConfigsPage'));
@@ -54,7 +56,8 @@ const focusPage = () => document.querySelector('main')?.focus({ preventScroll: t
 export function Frame() {
   const { t } = useTranslation();
   const session = useSession();
-  const connection = useLiveUpdates(true);
+  const connection = useLiveUpdates();
+  const { namespaceId } = useScope();
   const [isMenuOpen, setMenuOpen] = useState(false);
   const [isSearching, setSearching] = useState(false);
   const location = useLocation();
@@ -71,6 +74,8 @@ export function Frame() {
     return () => removeEventListener('keydown', onKey);
   }, []);
 
+  useEffect(() => rememberAddress(location.pathname, location.search), [location]);
+
   // The way to another page may have gone with the last one.
   useEffect(() => {
     if (document.activeElement === document.body) focusPage();
@@ -81,11 +86,11 @@ export function Frame() {
       {PAGES.filter((page) => session.isAdmin || !page.forAdmins)
         .filter((page) => session.username !== '' || page.path !== '/access')
         .map((page) => (
-        <NavLink key={page.path} to={page.path} className="menu-item">
-          {page.icon}
-          <span>{t(page.text)}</span>
-        </NavLink>
-      ))}
+          <NavLink key={page.path} to={pathIn(page.path, namespaceId)} className="menu-item">
+            {page.icon}
+            <span>{t(page.text)}</span>
+          </NavLink>
+        ))}
     </nav>
   );
 
@@ -102,7 +107,7 @@ export function Frame() {
           aria-label={t('Pages')}
           onClick={() => setMenuOpen(true)}
         />
-        <NavLink to="/overview" className="brand" aria-label="Pharos">
+        <NavLink to={pathIn('/overview', namespaceId)} className="brand" aria-label="Pharos">
           <Logo />
           <span>Pharos</span>
         </NavLink>
@@ -132,7 +137,10 @@ export function Frame() {
         {menu}
       </Drawer>
       <main className="main" tabIndex={-1} aria-busy={isLoading}>
-        <ErrorBoundary key={location.pathname}>
+        <StatusBanner />
+        <DraftBanner />
+        {/* Selections and dialogs of one namespace must not live on in another. */}
+        <ErrorBoundary key={`${location.pathname} ${namespaceId}`}>
           <Suspense fallback={<Spin className="page-spin" delay={300} />}>
             <Routes>
               <Route path="/overview" element={<OverviewPage />} />
@@ -144,7 +152,12 @@ export function Frame() {
               <Route path="/cluster" element={<ClusterPage />} />
               <Route path="/namespaces" element={<NamespacesPage />} />
               <Route path="/access" element={<AccessPage />} />
-              <Route path="*" element={<Navigate to="/overview" replace />} />
+              <Route
+                path="*"
+                element={
+                  <Navigate key={location.key} to={pathIn('/overview', namespaceId)} replace />
+                }
+              />
             </Routes>
           </Suspense>
         </ErrorBoundary>
@@ -194,7 +207,7 @@ function ConnectionLight({ connection }: { connection: Connection }) {
 function Preferences() {
   const { t, language } = useTranslation();
   const { appearance, setAppearance, setLanguage } = useLook();
-  const { username, logOut } = useSession();
+  const { username } = useSession();
   const dark = appearance === 'dark';
   return (
     <>
@@ -212,21 +225,7 @@ function Preferences() {
         onClick={() => setAppearance(dark ? 'light' : 'dark')}
         aria-label={dark ? t('Light colours') : t('Dark colours')}
       />
-      {username !== '' && (
-        <Dropdown
-          trigger={['click']}
-          autoFocus
-          menu={{
-            items: [
-              { key: 'out', icon: <LogoutOutlined />, label: t('Log out'), onClick: logOut },
-            ],
-          }}
-        >
-          <Button type="text" className="user">
-            {plain(username)}
-          </Button>
-        </Dropdown>
-      )}
+      {username !== '' && <UserMenu />}
     </>
   );
 }

@@ -1,78 +1,141 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { Spin } from 'antd';
+import { Modal, Spin } from 'antd';
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import { readRights, type Login } from '../api/access';
-import { listNamespaces, readState } from '../api/cluster';
+import { readRights, type Login, type Rights } from '../api/access';
+import { readState } from '../api/cluster';
 import { setToken, whenDenied } from '../api/http';
 import { Failure } from '../components/Failure';
-import { LoginPage } from '../pages/LoginPage';
+import { useTranslation } from '../i18n';
+import { LoginForm, LoginPage } from '../pages/LoginPage';
+import { discardDrafts } from './drafts';
 import { Frame } from './Frame';
-import { usePreference } from './preferences';
+import { keep, read } from './preferences';
 import { mayWrite, mayWriteIn } from './rights';
-import { ScopeContext, SessionContext, type Scope, type Session } from './session';
+import { ScopeContext, SessionContext, type Session } from './session';
+import { useAddressScope } from './useAddressScope';
 
-const TOKEN = 'pharos.token';
+/** The token is kept for all tabs. */
+const TOKEN = 'token';
+
+const RETRY_MILLIS = 3000;
+
+/** Asks again until the node has answered once. */
+const untilAnswered = ({ state }: { state: { data: unknown } }) =>
+  state.data === undefined && RETRY_MILLIS;
+
+/** Above all dialogs. */
+const LOGIN_Z_INDEX = 1500;
+
+/** Stands for the user where no login is needed. */
+const ANYBODY: Rights = { username: '', isAdmin: true, permissions: [] };
 
 /** Shows the login where one is needed, and else the console for that user. */
 export function Gate() {
+  const { t } = useTranslation();
   const queries = useQueryClient();
-  const [token, keepToken] = useState(() => sessionStorage.getItem(TOKEN) ?? '');
+  const [token, setOwnToken] = useState(() => read(TOKEN) ?? '');
+  const [hasEnded, setEnded] = useState(false);
   setToken(token);
 
-  const state = useQuery({ queryKey: ['state'], queryFn: readState, staleTime: 60_000 });
+  const state = useQuery({
+    queryKey: ['state'],
+    queryFn: readState,
+    staleTime: 60_000,
+    refetchInterval: untilAnswered,
+  });
   const isOpen = state.data?.login_page_enabled === 'false';
-  const isIn = isOpen || token !== '';
+  const rights = useQuery({
+    queryKey: ['rights'],
+    queryFn: readRights,
+    enabled: state.data !== undefined && !isOpen && token !== '' && !hasEnded,
+    refetchInterval: untilAnswered,
+  });
 
-  const change = useCallback(
+  const follow = useCallback(
     (next: string) => {
-      sessionStorage.setItem(TOKEN, next);
       setToken(next);
-      keepToken(next);
-      queries.clear();
+      setOwnToken(next);
+      setEnded(false);
+      if (next === '') queries.clear();
+      else void queries.invalidateQueries();
     },
     [queries],
   );
-  const logOut = useCallback(() => change(''), [change]);
-  useEffect(() => whenDenied(logOut), [logOut]);
+  const change = useCallback(
+    (next: string) => {
+      // Other tabs keep their drafts, because nobody was asked there.
+      if (next === '') discardDrafts();
+      keep(TOKEN, next);
+      follow(next);
+    },
+    [follow],
+  );
+  useEffect(() => whenDenied(() => setEnded(true)), []);
+  useEffect(() => {
+    const onStorage = ({ key, newValue }: StorageEvent) => {
+      if (key === `pharos.${TOKEN}`) follow(newValue ?? '');
+    };
+    addEventListener('storage', onStorage);
+    return () => removeEventListener('storage', onStorage);
+  }, [follow]);
 
-  if (state.isPending) return <Spin className="page-spin" delay={300} />;
-  if (state.isError) return <Failure error={state.error} retry={() => void state.refetch()} />;
-  if (!isIn) {
-    return (
-      <LoginPage
-        needsAdmin={state.data.auth_admin_request === 'true'}
-        onLogin={(login: Login) => change(login.accessToken)}
-      />
+  const waiting = <Spin className="page-spin" delay={300} />;
+  if (!state.data) {
+    return state.isError ? (
+      <Failure error={state.error} retry={() => void state.refetch()} />
+    ) : (
+      waiting
     );
   }
-  return <Inside isOpen={isOpen} logOut={logOut} />;
+  const onLogin = (login: Login) => change(login.accessToken);
+  const known = isOpen ? ANYBODY : rights.data;
+  if (!isOpen && (token === '' || (hasEnded && !known))) {
+    return <LoginPage needsAdmin={state.data.auth_admin_request === 'true'} onLogin={onLogin} />;
+  }
+  if (!known) {
+    return rights.isError ? (
+      <Failure error={rights.error} retry={() => void rights.refetch()} />
+    ) : (
+      waiting
+    );
+  }
+  // The page stays below the login, with all that was typed into it.
+  return (
+    <>
+      <Inside rights={known} changeToken={change} />
+      {hasEnded && !isOpen && (
+        <Modal
+          open
+          closable={false}
+          keyboard={false}
+          width={400}
+          zIndex={LOGIN_Z_INDEX}
+          title={t('Your login has ended')}
+          footer={null}
+        >
+          <p>{t('Log in again to go on. What you have typed is still here.')}</p>
+          <LoginForm username={known.username} onLogin={onLogin} onLogOut={() => change('')} />
+        </Modal>
+      )}
+    </>
+  );
 }
 
-function Inside({ isOpen, logOut }: { isOpen: boolean; logOut: () => void }) {
-  const [namespaceId, choose] = usePreference<string>('namespace', 'public');
-  const rights = useQuery({ queryKey: ['rights'], queryFn: readRights, enabled: !isOpen });
-  const namespaces = useQuery({ queryKey: ['namespaces'], queryFn: listNamespaces });
-
-  const scope = useMemo<Scope>(() => {
-    const all = (namespaces.data ?? []).map((one) =>
-      one.namespace === '' ? { ...one, namespace: 'public' } : one,
-    );
-    const exists = all.length === 0 || all.some((one) => one.namespace === namespaceId);
-    return { namespaceId: exists ? namespaceId : 'public', namespaces: all, choose };
-  }, [namespaces.data, namespaceId, choose]);
-
-  const session = useMemo<Session>(() => {
-    if (isOpen) return { username: '', isAdmin: true, canWrite: true, mayWrite: () => true, logOut };
-    const known = rights.data;
-    return {
-      username: known?.username ?? '',
-      isAdmin: known?.isAdmin ?? false,
-      canWrite: known ? mayWriteIn(known, scope.namespaceId) : false,
-      mayWrite: (resource) => (known ? mayWrite(known, resource) : false),
-      logOut,
-    };
-  }, [isOpen, rights.data, scope.namespaceId, logOut]);
-
+function Inside({ rights, changeToken }: { rights: Rights; changeToken: (token: string) => void }) {
+  const scope = useAddressScope(rights);
+  const namespaceId = scope?.namespaceId ?? '';
+  const session = useMemo<Session>(
+    () => ({
+      username: rights.username,
+      isAdmin: rights.isAdmin,
+      canWrite: mayWriteIn(rights, namespaceId),
+      mayWrite: (resource) => mayWrite(rights, resource),
+      mayWriteIn: (namespace) => mayWriteIn(rights, namespace),
+      changeToken,
+    }),
+    [rights, namespaceId, changeToken],
+  );
+  if (!scope) return <Spin className="page-spin" delay={300} />;
   return (
     <SessionContext value={session}>
       <ScopeContext value={scope}>

@@ -1,19 +1,12 @@
 import { useQueryClient, type QueryClient } from '@tanstack/react-query';
-import { useEffect, useState } from 'react';
-import { readEvents } from '../api/events';
-import { send } from '../api/http';
+import { useEffect, useState, useSyncExternalStore } from 'react';
+import { joinStream } from './sharedStream';
 
 /** The subjects of events; the same words begin the keys of the queries that they make stale. */
 const SUBJECTS = new Set(['services', 'configs', 'cluster']);
 
 const PAUSE_FACTOR = 4;
 const PAUSE_MAX_MILLIS = 1000;
-
-const RETRY_MIN_MILLIS = 500;
-const RETRY_MAX_MILLIS = 8000;
-
-/** The server sends something at least every 5 s; a silent connection is dead. */
-const SILENCE_MAX_MILLIS = 12_000;
 
 export type Connection = 'connecting' | 'live' | 'lost';
 
@@ -43,60 +36,35 @@ function refresher(client: QueryClient): (event: string) => void {
   };
 }
 
-/** Reads events until the connection ends, or says nothing for too long. */
-async function listen(signal: AbortSignal, onOpen: () => void, onEvent: (event: string) => void) {
-  const silence = new AbortController();
-  const stop = () => silence.abort();
-  signal.addEventListener('abort', stop);
-  let timer = setTimeout(stop, SILENCE_MAX_MILLIS);
-  const wait = () => {
-    clearTimeout(timer);
-    timer = setTimeout(stop, SILENCE_MAX_MILLIS);
-  };
-  try {
-    const response = await send('GET', 'v3/console/ops/events', { signal: silence.signal });
-    onOpen();
-    await readEvents(response, onEvent, wait);
-  } finally {
-    clearTimeout(timer);
-    signal.removeEventListener('abort', stop);
-  }
+function onVisibilityChange(listener: () => void): () => void {
+  document.addEventListener('visibilitychange', listener);
+  return () => document.removeEventListener('visibilitychange', listener);
 }
 
-/** Keeps what is shown current, and returns whether changes arrive. */
-export function useLiveUpdates(enabled: boolean): Connection {
+/**
+ * Keeps what is shown current, and returns whether changes arrive. A hidden tab takes no part,
+ * because the browser may freeze it; it reads everything again when it is shown.
+ */
+export function useLiveUpdates(): Connection {
   const client = useQueryClient();
   const [connection, setConnection] = useState<Connection>('connecting');
+  const isHidden = useSyncExternalStore(onVisibilityChange, () => document.hidden);
 
   useEffect(() => {
-    if (!enabled) return undefined;
-    const abort = new AbortController();
-    let pause = RETRY_MIN_MILLIS;
-    let wasLost = false;
-    const isOver = () => abort.signal.aborted;
+    if (isHidden) return undefined;
     const refresh = refresher(client);
-    const run = async () => {
-      while (!isOver()) {
-        await listen(
-          abort.signal,
-          () => {
-            pause = RETRY_MIN_MILLIS;
-            setConnection('live');
-            // Changes during a lost connection have no event.
-            if (wasLost) void client.invalidateQueries();
-          },
-          refresh,
-        ).catch(() => undefined);
-        if (isOver()) return;
-        wasLost = true;
-        setConnection('lost');
-        await new Promise((resolve) => setTimeout(resolve, pause));
-        pause = Math.min(pause * 2, RETRY_MAX_MILLIS);
+    let wasLost = false;
+    return joinStream((news) => {
+      setConnection(news.kind === 'lost' ? 'lost' : 'live');
+      if (news.kind === 'event') refresh(news.event);
+      // Changes between two streams have no event.
+      if (news.kind === 'open') {
+        if (wasLost) void client.invalidateQueries();
+        else refresh([...SUBJECTS].join(' '));
       }
-    };
-    void run();
-    return () => abort.abort();
-  }, [client, enabled]);
+      wasLost = news.kind === 'lost';
+    });
+  }, [client, isHidden]);
 
   return connection;
 }

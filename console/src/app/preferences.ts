@@ -2,7 +2,7 @@ import { useCallback, useState } from 'react';
 import type { Language } from '../i18n';
 
 /** Reads a value that this browser has kept; browsers may forbid that. */
-function read(name: string): string | null {
+export function read(name: string): string | null {
   try {
     return localStorage.getItem(`pharos.${name}`);
   } catch {
@@ -10,7 +10,7 @@ function read(name: string): string | null {
   }
 }
 
-function keep(name: string, value: string): void {
+export function keep(name: string, value: string): void {
   try {
     localStorage.setItem(`pharos.${name}`, value);
   } catch {

@@ -32,13 +32,18 @@ export const mayWrite = (rights: Rights, resource: string): boolean =>
   rights.permissions.some((one) => one.action.includes('w') && matches(one.resource, resource));
 
 /** Returns whether a user may change anything in a namespace. */
-export function mayWriteIn(rights: Rights, namespaceId: string): boolean {
+export const mayWriteIn = (rights: Rights, namespaceId: string) => mayIn(rights, 'w', namespaceId);
+
+/** Returns whether a user may read anything in a namespace. */
+export const mayReadIn = (rights: Rights, namespaceId: string) => mayIn(rights, 'r', namespaceId);
+
+function mayIn(rights: Rights, wantedAction: string, namespaceId: string): boolean {
   const wanted = namespaceId === '' ? 'public' : namespaceId;
   return (
     rights.isAdmin ||
     rights.permissions.some(({ resource, action }) => {
       const namespace = resource.split(':')[0] ?? '';
-      return action.includes('w') && matches(namespace === '' ? 'public' : namespace, wanted);
+      return action.includes(wantedAction) && fits(namespace || 'public', wanted);
     })
   );
 }

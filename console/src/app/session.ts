@@ -10,12 +10,17 @@ export interface Session {
   canWrite: boolean;
   /** Whether the user may change one configuration or service. */
   mayWrite: (resource: string) => boolean;
-  logOut: () => void;
+  mayWriteIn: (namespaceId: string) => boolean;
+  /** Replaces the token in all tabs; an empty one logs out. */
+  changeToken: (token: string) => void;
 }
 
 export interface Scope {
-  /** Id of the chosen namespace. */
+  /** Id of the namespace in the address of the page. */
   namespaceId: string;
+  /** Its name, and its id where that is another word. */
+  label: string;
+  /** Those that the user may see. */
   namespaces: Namespace[];
   choose: (namespaceId: string) => void;
 }

@@ -1,14 +1,24 @@
 import { Button, Result } from 'antd';
 import type { ReactNode } from 'react';
-import { ApiError } from '../api/http';
+import { ApiError, SilenceError } from '../api/http';
 import { useTranslation, type Translate } from '../i18n';
 import { plain } from './text';
 
 /** Returns what went wrong, in the words of the server where it gave some. */
 export function explain(error: unknown, t: Translate): string {
+  if (error instanceof SilenceError) {
+    return t(
+      'The server has not answered in {seconds} s. A change may have been made all the same.',
+      {
+        seconds: error.seconds,
+      },
+    );
+  }
   if (error instanceof ApiError) {
     if (error.isUnreachable) return t('The server does not answer. Check that the node runs.');
-    if (error.message !== '') return plain(error.message);
+    const translated = t.server(error.message);
+    if (translated !== error.message) return plain(translated);
+    if (error.message !== '') return t('Refused: {reason}', { reason: plain(error.message) });
     return t('The server answered with status {status}.', { status: error.status });
   }
   return error instanceof Error ? plain(error.message) : String(error);

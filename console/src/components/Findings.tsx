@@ -1,8 +1,14 @@
+import { useQuery } from '@tanstack/react-query';
 import { Alert } from 'antd';
+import { Link } from 'react-router';
+import { listTroubledServices } from '../api/services';
 import type { ClusterStatus, Finding } from '../api/types';
 import { useTranslation, type Translate } from '../i18n';
+import { servicePath } from './paths';
 import { plain } from './text';
 import { span } from './time';
+
+const TROUBLED_SHOWN = 10;
 
 /** Returns a finding for each node that cannot be reached. */
 const unreachable = ({ nodes }: ClusterStatus, t: Translate): Finding[] =>
@@ -14,29 +20,69 @@ const unreachable = ({ nodes }: ClusterStatus, t: Translate): Finding[] =>
       cause: t('{node} has been unreachable for {time}: {problem}', {
         node: node.address,
         time: span(node.sinceMillis),
-        problem: node.problem,
+        problem: t.server(node.problem),
       }),
-      remedy: t('Start the node, or take it out of the list of nodes if it is gone for good.'),
+      remedy:
+        2 * nodes.filter((one) => one.reachable).length <= nodes.length
+          ? t(
+              'Start the missing nodes. If most nodes are gone for good, stop this one and begin a new cluster from its data with `pharos backup last.backup` and `pharos restore last.backup --force`, as docs/cluster.md describes.',
+            )
+          : t('Start the node, or take it out of the list of nodes if it is gone for good.'),
     }));
 
 /** Conditions that an operator should resolve. */
 export function Findings({ status }: { status: ClusterStatus }) {
   const { t } = useTranslation();
   const findings = [...unreachable(status, t), ...status.findings];
-  if (findings.length === 0) {
-    return <Alert type="success" showIcon title={t('Nothing needs your attention.')} />;
+  const troubled = useQuery({
+    queryKey: ['services', 'troubled'],
+    queryFn: () => listTroubledServices(TROUBLED_SHOWN),
+  });
+  const services = troubled.data?.pageItems ?? [];
+  const more = (troubled.data?.totalCount ?? 0) - services.length;
+  if (findings.length + services.length + status.refusals.length === 0) {
+    return (
+      !troubled.isPending && (
+        <Alert type="success" showIcon title={t('Nothing needs your attention.')} />
+      )
+    );
   }
   return (
     <div className="findings">
+      {status.refusals.length > 0 && (
+        <Alert
+          type="error"
+          showIcon
+          title={t('Some changes are refused now; the banner above says why.')}
+        />
+      )}
+      {services.map((one) => (
+        <Alert
+          key={servicePath(one)}
+          type="warning"
+          showIcon
+          title={
+            <>
+              <Link to={servicePath(one)}>{plain(`${one.serviceName} · ${one.namespaceId}`)}</Link>{' '}
+              {one.callableCount === 0
+                ? t('has no instance that takes calls.')
+                : t('has {count} unhealthy {count:instance|instances}.', {
+                    count: one.unhealthyCount,
+                  })}
+            </>
+          }
+        />
+      ))}
+      {more > 0 && <span className="muted">{t('and {count} more', { count: more })}</span>}
       {findings.map((finding) => (
         <Alert
           key={`${finding.name} ${finding.place}`}
           type="warning"
           showIcon
-          title={plain(finding.cause)}
+          title={plain(t.server(finding.cause))}
           description={
             <>
-              <b>{t('What to do')}</b> {plain(finding.remedy)}
+              <b>{t('What to do')}</b> {plain(t.server(finding.remedy))}
               <div className="muted">
                 {plain(finding.name)} · {plain(finding.place)}
               </div>

@@ -5,7 +5,7 @@ import { Dialog } from './Dialog';
 import { useAction } from './useAction';
 
 interface Props<T> {
-  title: string;
+  title: ReactNode;
   button: Text;
   /** Message after the change. */
   done: Text;

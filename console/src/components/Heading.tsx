@@ -1,11 +1,13 @@
 import { ArrowLeftOutlined } from '@ant-design/icons';
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
+import { useScope } from '../app/session';
 import { useTranslation } from '../i18n';
+import { listPath } from './paths';
 
 interface Props {
   title: ReactNode;
-  /** Page to go back to. */
+  /** List to go back to. */
   back?: string;
   note?: ReactNode;
   children?: ReactNode;
@@ -14,10 +16,11 @@ interface Props {
 /** Title of a page, with its actions at the right. */
 export function Heading({ title, back, note, children }: Props) {
   const { t } = useTranslation();
+  const { namespaceId } = useScope();
   return (
     <div className="heading">
       {back !== undefined && (
-        <Link to={back} className="back" aria-label={t('Back')}>
+        <Link to={listPath(back, namespaceId)} className="back" aria-label={t('Back')}>
           <ArrowLeftOutlined />
         </Link>
       )}

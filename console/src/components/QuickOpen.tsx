@@ -21,38 +21,21 @@ interface Hit {
 
 async function find(namespaceId: string, text: string): Promise<Hit[]> {
   const [configs, services] = await Promise.all([
-    listConfigs({
-      namespaceId,
-      dataId: text,
-      groupName: '',
-      appName: '',
-      configTags: '',
-      type: '',
-      content: '',
-      pageNo: 1,
-      pageSize: COUNT,
-    }),
-    listServices({
-      namespaceId,
-      serviceNameParam: text,
-      groupNameParam: '',
-      ignoreEmptyService: false,
-      pageNo: 1,
-      pageSize: COUNT,
-    }),
+    listConfigs({ namespaceId, dataId: text, pageNo: 1, pageSize: COUNT }),
+    listServices({ namespaceId, name: text, pageNo: 1, pageSize: COUNT }),
   ]);
   return [
     ...services.pageItems.map((one): Hit => ({
       kind: 'service',
-      name: one.name,
+      name: one.serviceName,
       group: one.groupName,
-      path: servicePath({ namespaceId, groupName: one.groupName, serviceName: one.name }),
+      path: servicePath(one),
     })),
     ...configs.pageItems.map((one): Hit => ({
       kind: 'config',
       name: one.dataId,
       group: one.groupName,
-      path: configPath({ namespaceId, groupName: one.groupName, dataId: one.dataId }),
+      path: configPath(one),
     })),
   ];
 }

@@ -14,10 +14,7 @@ function pictureOf(control: string): string {
 export function plain(text: string): string {
   return text
     .replace(/\p{Cc}/gu, pictureOf)
-    .replace(
-      /[\u200b-\u200f\u2028-\u202e\u2060-\u2069\ufeff]/g,
-      codeOf,
-    );
+    .replace(/[\u200b-\u200f\u2028-\u202e\u2060-\u2069\ufeff]/g, codeOf);
 }
 
 /**
@@ -28,3 +25,7 @@ export function addressesIn(text: string): string[] {
   const parts = text.split(/[\s,;，；、]+/).filter((part) => part !== '');
   return parts.every((part) => /^[\da-f]*[.:][\da-f.:]+$/i.test(part)) ? parts : [];
 }
+
+/** Returns who has made a change, and from where. */
+export const authorOf = ({ user, ip }: { user: string; ip: string }): string =>
+  plain([user, ip].filter((part) => part !== '').join(' · '));

@@ -1,6 +1,8 @@
 import { App } from 'antd';
 import type { ReactNode } from 'react';
+import { useScope } from '../app/session';
 import { useTranslation, type Text } from '../i18n';
+import { NamespaceTag } from './NamespaceTag';
 import { useAction } from './useAction';
 
 interface Question {
@@ -10,22 +12,34 @@ interface Question {
   button: Text;
   change: () => Promise<unknown>;
   done: Text;
+  width?: number;
 }
 
-/** Returns a function that asks before a change that cannot be taken back. */
-export function useConfirm(): (question: Question) => void {
+/**
+ * Returns a function that asks before a change that cannot be taken back.
+ *
+ * @param reach where the change is made; the question names the namespace
+ */
+export function useConfirm(
+  reach: 'namespace' | 'server' = 'namespace',
+): (question: Question) => void {
   const { modal } = App.useApp();
   const { t } = useTranslation();
+  const { label } = useScope();
   const run = useAction();
-  return ({ title, effect, button, change, done }) => {
+  return ({ title, effect, button, change, done, width = 480 }) => {
     modal.confirm({
-      title,
+      title: (
+        <>
+          {title} {reach === 'namespace' && <NamespaceTag label={label} />}
+        </>
+      ),
       content: effect,
       okText: t(button),
       okButtonProps: { danger: true },
       cancelText: t('Cancel'),
       focusable: { autoFocusButton: 'cancel' },
-      width: 480,
+      width,
       onOk: () => run(change, done),
     });
   };

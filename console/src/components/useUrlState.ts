@@ -27,8 +27,9 @@ export function useUrlState<T extends State>(initial: T): [T, (change: Partial<T
   const change = useCallback(
     (changed: Partial<T>) => {
       setParameters(
-        (old) => {
-          const next = new URLSearchParams(old);
+        () => {
+          // The router's parameters lack a change that it has not drawn yet.
+          const next = new URLSearchParams(location.hash.split('?')[1]);
           if (!('pageNo' in changed)) next.delete('pageNo');
           for (const [name, value] of Object.entries(changed)) {
             if (value === undefined || value === initial[name]) next.delete(name);

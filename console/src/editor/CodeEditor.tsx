@@ -1,11 +1,13 @@
 import { indentWithTab } from '@codemirror/commands';
 import { lintGutter, linter } from '@codemirror/lint';
-import { Compartment, EditorState } from '@codemirror/state';
+import { Compartment, EditorState, Transaction } from '@codemirror/state';
 import { keymap } from '@codemirror/view';
 import { basicSetup, EditorView } from 'codemirror';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from '../i18n';
 import { highlighting } from './formats';
+import { applyChanges, lineEndName, withLineFeeds, type Change } from './lineEnds';
+import { phrases } from './phrases';
 import { findProblems } from './problems';
 import { look } from './view';
 
@@ -20,12 +22,14 @@ interface Props {
 }
 
 /** Editor with highlighting and validation. */
-export default function CodeEditor({ value, format, label, onChange, onSave }: Props) {
-  const { t } = useTranslation();
+export function CodeEditor({ value, format, label, onChange, onSave }: Props) {
+  const { t, language: spoken } = useTranslation();
   const parent = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView | null>(null);
   const language = useRef(new Compartment());
   const events = useRef({ onChange, onSave });
+  /** The text in the editor, with its own line ends. */
+  const text = useRef('');
   const isReadOnly = onChange === undefined;
   useEffect(() => {
     events.current = { onChange, onSave };
@@ -44,11 +48,22 @@ export default function CodeEditor({ value, format, label, onChange, onSave }: P
         basicSetup,
         keymap.of([indentWithTab]),
         look,
+        phrases(spoken),
         language.current.of([]),
         EditorState.readOnly.of(isReadOnly),
         EditorView.contentAttributes.of({ 'aria-label': label, 'aria-describedby': 'editor-hint' }),
         EditorView.updateListener.of((update) => {
-          if (update.docChanged) events.current.onChange?.(update.state.doc.toString());
+          if (
+            !update.docChanged ||
+            update.transactions.some((one) => one.annotation(Transaction.remote))
+          )
+            return;
+          const changes: Change[] = [];
+          update.changes.iterChanges((from, to, _from, _to, inserted) => {
+            changes.push({ from, to, insert: inserted.toString() });
+          });
+          text.current = applyChanges(text.current, changes);
+          events.current.onChange?.(text.current);
         }),
       ],
     });
@@ -57,28 +72,37 @@ export default function CodeEditor({ value, format, label, onChange, onSave }: P
       view.current = null;
       editor.destroy();
     };
-  }, [isReadOnly, label]);
+  }, [isReadOnly, label, spoken]);
 
   useEffect(() => {
     const check = linter(({ state }) => findProblems(format, state.doc.toString()), { delay: 400 });
     view.current?.dispatch({
       effects: language.current.reconfigure([highlighting(format), check, lintGutter()]),
     });
-  }, [format, isReadOnly, label]);
+  }, [format, isReadOnly, label, spoken]);
 
   useEffect(() => {
     const editor = view.current;
-    if (editor && editor.state.doc.toString() !== value) {
-      editor.dispatch({ changes: { from: 0, to: editor.state.doc.length, insert: value } });
+    const shown = withLineFeeds(value);
+    text.current = value;
+    if (editor && editor.state.doc.toString() !== shown) {
+      editor.dispatch({
+        changes: { from: 0, to: editor.state.doc.length, insert: shown },
+        // Undo must not lead back to the empty editor of before the first text.
+        annotations: [
+          Transaction.remote.of(true),
+          Transaction.addToHistory.of(editor.state.doc.length > 0),
+        ],
+      });
     }
-  }, [value, isReadOnly, label]);
+  }, [value, isReadOnly, label, spoken]);
 
   return (
     <>
       <div className="editor" ref={parent} />
       {!isReadOnly && (
         <div className="editor-hint" id="editor-hint">
-          {t('Esc, then Tab leaves the editor')}
+          {t('Esc, then Tab leaves the editor')} · {lineEndName(value)}
         </div>
       )}
     </>

@@ -13,8 +13,10 @@ interface Props {
 
 const CONTEXT_LINES = 2;
 
+const shown = (line: string) => plain(line.replace(/\r$/, ''));
+
 /** Shows what two people have changed in a text, and joins it. */
-export default function ConflictView({ base, theirs, ours, onMerged }: Props) {
+export function ConflictView({ base, theirs, ours, onMerged }: Props) {
   const { t } = useTranslation();
   const [choices, setChoices] = useState<Record<number, Choice>>({});
   const regions = useMemo(() => compare(base, theirs, ours), [base, theirs, ours]);
@@ -42,9 +44,12 @@ export default function ConflictView({ base, theirs, ours, onMerged }: Props) {
       <div className="conflict-foot">
         <span>
           {open > 0
-            ? t('Both changed the same lines in {count} places. Choose what to keep.', {
-                count: open,
-              })
+            ? t(
+                'Both changed the same lines in {count} {count:place|places}. Choose what to keep.',
+                {
+                  count: open,
+                },
+              )
             : t('All changes fit together.')}
         </span>
         <Button type="primary" disabled={open > 0} onClick={() => onMerged(join(regions, choices))}>
@@ -58,19 +63,19 @@ export default function ConflictView({ base, theirs, ours, onMerged }: Props) {
 function Same({ lines }: { lines: string[] }) {
   const { t } = useTranslation();
   const hidden = lines.length - 2 * CONTEXT_LINES;
-  if (hidden <= 1) return <pre className="conflict-same">{lines.map(plain).join('\n')}</pre>;
+  if (hidden <= 1) return <pre className="conflict-same">{lines.map(shown).join('\n')}</pre>;
   return (
     <pre className="conflict-same">
-      {lines.slice(0, CONTEXT_LINES).map(plain).join('\n')}
+      {lines.slice(0, CONTEXT_LINES).map(shown).join('\n')}
       <i>{t('{count} equal lines', { count: hidden })}</i>
-      {lines.slice(-CONTEXT_LINES).map(plain).join('\n')}
+      {lines.slice(-CONTEXT_LINES).map(shown).join('\n')}
     </pre>
   );
 }
 
 const column = (lines: string[], isChanged: boolean) => (
   <pre className={isChanged ? 'changed' : ''}>
-    {lines.length === 0 ? <i>∅</i> : lines.map(plain).join('\n')}
+    {lines.length === 0 ? <i>∅</i> : lines.map(shown).join('\n')}
   </pre>
 );
 

@@ -3,19 +3,25 @@ import { EditorState, type Extension } from '@codemirror/state';
 import { lineNumbers } from '@codemirror/view';
 import { EditorView } from 'codemirror';
 import { useEffect, useRef } from 'react';
+import { useTranslation } from '../i18n';
 import { highlighting } from './formats';
+import { lineEndName } from './lineEnds';
+import { phrases } from './phrases';
 import { look } from './view';
 
 interface Props {
   before: string;
   after: string;
   format: string;
+  /** What the two texts are. */
+  captions: [before: string, after: string];
 }
 
 const NARROW_PIXELS = 640;
 
 /** Shows the differences of two texts: side by side, or in one column where there is no room. */
-export default function DiffView({ before, after, format }: Props) {
+export function DiffView({ before, after, format, captions }: Props) {
+  const { t, language } = useTranslation();
   const parent = useRef<HTMLDivElement>(null);
 
   useEffect(() => {
@@ -23,6 +29,7 @@ export default function DiffView({ before, after, format }: Props) {
     const extensions: Extension[] = [
       lineNumbers(),
       look,
+      phrases(language),
       highlighting(format),
       EditorState.readOnly.of(true),
       EditorView.editable.of(false),
@@ -45,7 +52,20 @@ export default function DiffView({ before, after, format }: Props) {
             collapseUnchanged: collapse,
           });
     return () => view.destroy();
-  }, [before, after, format]);
+  }, [before, after, format, language]);
 
-  return <div className="editor diff" ref={parent} />;
+  const [from, to] = [lineEndName(before), lineEndName(after)];
+  const haveLines = /[\r\n]/.test(before) && /[\r\n]/.test(after);
+  return (
+    <>
+      <div className="diff-captions">
+        <span>− {captions[0]}</span>
+        <span>+ {captions[1]}</span>
+      </div>
+      <div className="editor diff" ref={parent} />
+      {haveLines && from !== to && (
+        <p className="problem">{t('The line ends change from {from} to {to}.', { from, to })}</p>
+      )}
+    </>
+  );
 }

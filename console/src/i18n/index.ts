@@ -1,21 +1,34 @@
 import { createContext, useContext } from 'react';
 import { zh } from './zh';
+import { serverInChinese } from './zhServer';
 
 export type Language = 'en' | 'zh';
 
 /** A text of the console: its English form is its key. Each has a translation, or `tsc` fails. */
 export type Text = keyof typeof zh;
 
-export type Translate = (text: Text, values?: Record<string, string | number>) => string;
+export interface Translate {
+  (text: Text, values?: Record<string, string | number>): string;
+  /** Translates what the server has said, as far as its sentences are known. */
+  server: (text: string) => string;
+}
 
 const translations: Record<Language, Partial<Record<Text, string>>> = { en: {}, zh };
 
-/** Returns the function that gives texts in a language, with `{name}` replaced by values. */
+/**
+ * Returns the function that gives texts in a language, with `{name}` replaced by values, and
+ * `{name:one|many}` by the word that fits the number.
+ */
 export function translator(language: Language): Translate {
-  return (text, values = {}) => {
-    const translated = translations[language][text] ?? text;
-    return translated.replace(/\{(\w+)\}/g, (whole, name: string) => String(values[name] ?? whole));
-  };
+  const translate = (text: Text, values: Record<string, string | number> = {}) =>
+    (translations[language][text] ?? text).replace(
+      /\{(\w+)(?::([^|}]*)\|([^}]*))?\}/g,
+      (whole, name: string, one?: string, many?: string) => {
+        const value = String(values[name] ?? whole);
+        return (value === '1' ? one : many) ?? value;
+      },
+    );
+  return Object.assign(translate, { server: language === 'zh' ? serverInChinese : String });
 }
 
 export const LanguageContext = createContext<{ language: Language; t: Translate }>({

@@ -36,16 +36,7 @@ export default function ClusterPage() {
               }))
         }
       />
-      {status && status.refusal !== null && (
-        <Alert
-          type="error"
-          showIcon
-          className="gap-below"
-          title={t('Some changes are refused now')}
-          description={plain(status.refusal)}
-        />
-      )}
-      {status && !leader && !status.standalone && status.refusal === null && (
+      {status && !leader && !status.standalone && status.refusals.length === 0 && (
         <Alert
           type="warning"
           showIcon
@@ -64,7 +55,7 @@ export default function ClusterPage() {
               <>
                 <span className="address">{plain(node.address)}</span>
                 {node.self && <span className="muted"> {t('this one')}</span>}
-                {!node.reachable && <div className="problem">{plain(node.problem)}</div>}
+                {!node.reachable && <div className="problem">{plain(t.server(node.problem))}</div>}
               </>
             ),
           },
@@ -90,7 +81,9 @@ export default function ClusterPage() {
             title: t('Memory'),
             responsive: ['md'],
             render: (_, { resources }) =>
-              resources && <Share name={t('Memory')} used={resources.heapUsed} all={resources.heapMax} />,
+              resources && (
+                <Share name={t('Memory')} used={resources.heapUsed} all={resources.heapMax} />
+              ),
           },
           {
             title: t('Disk'),

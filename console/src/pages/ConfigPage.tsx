@@ -1,13 +1,16 @@
 import { useQuery } from '@tanstack/react-query';
 import { Button, Spin, Tabs, Tag } from 'antd';
+import { useMemo } from 'react';
 import { useNavigate } from 'react-router';
-import { countListeners, readConfig, removeConfig } from '../api/configs';
+import { listGrayReleases, listListeningClients, readConfig, removeConfig } from '../api/configs';
 import type { ConfigKey } from '../api/types';
 import { resourceOf } from '../app/rights';
 import { RightsFor } from '../app/RightsFor';
 import { useScope, useSession } from '../app/session';
 import { Failure } from '../components/Failure';
 import { Heading } from '../components/Heading';
+import { InNamespace } from '../components/NamespaceTag';
+import { listPath } from '../components/paths';
 import { plain } from '../components/text';
 import { Time } from '../components/Time';
 import { useConfirm } from '../components/useConfirm';
@@ -18,63 +21,80 @@ import { GrayTab } from './configs/GrayTab';
 import { HistoryTab } from './configs/HistoryTab';
 import { ListenersTab } from './configs/ListenersTab';
 
-const INITIAL = { namespaceId: '', groupName: '', dataId: '', tab: 'content' };
+const INITIAL = { groupName: '', dataId: '', tab: 'content' };
 
 export default function ConfigPage() {
-  const [{ namespaceId, groupName, dataId }] = useUrlState(INITIAL);
-  if (dataId === '') return <ConfigEditor />;
+  const { t } = useTranslation();
+  const { namespaceId } = useScope();
+  const [{ groupName, dataId }] = useUrlState(INITIAL);
+  const place = useMemo(
+    () => ({ namespaceId, groupName: dataId && (groupName || 'DEFAULT_GROUP'), dataId }),
+    [namespaceId, groupName, dataId],
+  );
+  if (dataId === '') {
+    return (
+      <>
+        <Heading title={<InNamespace>{t('New configuration')}</InNamespace>} back="/configs" />
+        <ContentTab place={place} current={null} grays={[]} onShowGrays={() => undefined} />
+      </>
+    );
+  }
   return (
-    <RightsFor resource={resourceOf('config', { namespaceId, groupName, name: dataId })}>
-      <ConfigEditor />
+    <RightsFor resource={resourceOf('config', { ...place, name: dataId })}>
+      <StoredConfig key={JSON.stringify(place)} place={place} />
     </RightsFor>
   );
 }
 
-function ConfigEditor() {
+function StoredConfig({ place }: { place: ConfigKey }) {
   const { t } = useTranslation();
-  const scope = useScope();
   const { canWrite } = useSession();
   const navigate = useNavigate();
   const confirm = useConfirm();
   const [state, setState] = useUrlState(INITIAL);
-  const isNew = state.dataId === '';
-  const key: ConfigKey = {
-    namespaceId: state.namespaceId === '' ? scope.namespaceId : state.namespaceId,
-    groupName: state.groupName,
-    dataId: state.dataId,
-  };
   const config = useQuery({
-    queryKey: ['configs', 'one', key],
-    queryFn: () => readConfig(key),
-    enabled: !isNew,
+    queryKey: ['configs', 'one', place],
+    queryFn: async () => {
+      const [current, grays] = await Promise.all([readConfig(place), listGrayReleases(place)]);
+      return { current, grays };
+    },
   });
+  const title = <InNamespace>{plain(place.dataId)}</InNamespace>;
 
-  if (isNew) {
+  // What was loaded once stays while the node is away.
+  if (!config.data) {
+    if (!config.isError) return <Spin className="page-spin" delay={250} />;
     return (
       <>
-        <Heading title={t('New configuration')} back="/configs" />
-        <ContentTab key={key.namespaceId} place={key} current={null} />
+        <Heading title={title} back="/configs" />
+        <Failure error={config.error} retry={() => void config.refetch()} />
       </>
     );
   }
-  if (config.isPending) return <Spin className="page-spin" delay={250} />;
-  if (config.isError) {
-    return <Failure error={config.error} retry={() => void config.refetch()} />;
-  }
-  const current = config.data;
+  const { current, grays } = config.data;
+  const parts = { place, current, grays };
 
   const askRemove = async () => {
-    const count = await countListeners(key).catch(() => 0);
+    const count = await listListeningClients(place, 1, 1).then(
+      (all) => all.totalCount - all.grayCount,
+      () => '?',
+    );
     confirm({
-      title: t('Delete {name}?', { name: plain(key.dataId) }),
-      effect: t('{count} clients listen to it and are told at once. The history stays.', {
-        count,
-      }),
+      title: t('Delete {name}?', { name: plain(place.dataId) }),
+      effect: (
+        <>
+          {t(
+            '{count} {count:client listens|clients listen} to it, and will be told at once. The history stays.',
+            { count },
+          )}{' '}
+          {grays.length > 0 && t('Clients of gray releases keep their content.')}
+        </>
+      ),
       button: 'Delete',
       done: 'Deleted',
       change: async () => {
-        await removeConfig(key);
-        await navigate('/configs');
+        await removeConfig(place);
+        await navigate(listPath('/configs', place.namespaceId));
       },
     });
   };
@@ -82,18 +102,20 @@ function ConfigEditor() {
   return (
     <>
       <Heading
-        title={plain(key.dataId)}
+        title={title}
         back="/configs"
         note={
           <>
-            <Tag>{plain(key.groupName)}</Tag>
+            <Tag>{plain(place.groupName)}</Tag>
             {current ? (
               <>
                 {t('Changed')} <Time at={current.modifyTime} />
                 {(current.createUser ?? '') !== '' && <> · {plain(current.createUser ?? '')}</>}
               </>
             ) : (
-              t('There is no such configuration now; its history is still here.')
+              t(
+                'There is no such configuration now. If it was deleted, its history can restore it.',
+              )
             )}
           </>
         }
@@ -112,24 +134,26 @@ function ConfigEditor() {
           {
             key: 'content',
             label: t('Content'),
-            children: (
-              <ContentTab key={JSON.stringify(key)} place={key} current={current} />
-            ),
+            children: <ContentTab {...parts} onShowGrays={() => setState({ tab: 'gray' })} />,
           },
           {
             key: 'gray',
-            label: t('Gray releases'),
-            children: <GrayTab place={key} current={current} />,
+            label: (
+              <>
+                {t('Gray releases')} {grays.length > 0 && <Tag color="gold">{grays.length}</Tag>}
+              </>
+            ),
+            children: <GrayTab {...parts} />,
           },
           {
             key: 'history',
             label: t('History'),
-            children: <HistoryTab place={key} current={current} />,
+            children: <HistoryTab {...parts} />,
           },
           {
             key: 'listeners',
             label: t('Listeners'),
-            children: <ListenersTab place={key} current={current} />,
+            children: <ListenersTab {...parts} />,
           },
         ]}
       />

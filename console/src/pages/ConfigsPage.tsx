@@ -1,15 +1,16 @@
 import { PlusOutlined } from '@ant-design/icons';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { Button, Dropdown, Select } from 'antd';
+import { App, Button, Dropdown, Segmented, Select, Tag } from 'antd';
 import { memo, useCallback, useRef, useState } from 'react';
 import { useNavigate } from 'react-router';
 import { exportFound, exportSelected, listConfigs, type ConfigFilter } from '../api/configs';
-import type { ConfigSummary } from '../api/types';
+import type { ConfigSummary, Export } from '../api/types';
 import { useScope, useSession } from '../app/session';
 import { DataTable } from '../components/DataTable';
 import { Heading } from '../components/Heading';
 import { Name } from '../components/Name';
-import { configPath } from '../components/paths';
+import { InNamespace } from '../components/NamespaceTag';
+import { configPath, pathIn } from '../components/paths';
 import { save } from '../components/save';
 import { SearchField } from '../components/SearchField';
 import { plain } from '../components/text';
@@ -20,6 +21,7 @@ import { FORMATS } from '../editor/names';
 import { useTranslation } from '../i18n';
 import { CloneDialog } from './configs/CloneDialog';
 import { DeleteDialog } from './configs/DeleteDialog';
+import { DeletedList } from './configs/DeletedList';
 import { ImportDialog } from './configs/ImportDialog';
 
 const INITIAL = {
@@ -29,6 +31,8 @@ const INITIAL = {
   configTags: '',
   type: '',
   content: '',
+  /** `all`, `gray` or `deleted`. */
+  show: 'all',
   pageNo: 1,
   pageSize: 20,
 };
@@ -40,26 +44,23 @@ export default function ConfigsPage() {
   const { namespaceId } = useScope();
   const { canWrite } = useSession();
   const navigate = useNavigate();
-  const [filter, setFilter] = useUrlState(INITIAL);
+  const [{ show, ...filter }, setFilter] = useUrlState(INITIAL);
+  const showsDeleted = show === 'deleted';
   const [selected, setSelected] = useState<ConfigSummary[]>([]);
   const [dialog, setDialog] = useState<Dialog | null>(null);
-  // A selection in another namespace must not be deleted from here.
-  const [selectedIn, setSelectedIn] = useState(namespaceId);
-  if (selectedIn !== namespaceId) {
-    setSelectedIn(namespaceId);
-    setSelected([]);
-  }
+  const { modal } = App.useApp();
   const run = useAction();
 
-  const query: ConfigFilter = { namespaceId, ...filter };
+  const query: ConfigFilter = { namespaceId, ...filter, grayOnly: show === 'gray' };
   const configs = useQuery({
     queryKey: ['configs', 'list', query],
     queryFn: ({ signal }) => listConfigs(query, signal),
     placeholderData: keepPreviousData,
+    enabled: !showsDeleted,
   });
   const total = configs.data?.totalCount ?? 0;
   const { pageNo, pageSize, ...searched } = filter;
-  const isFiltered = Object.values(searched).some((value) => value !== '');
+  const isFiltered = show === 'gray' || Object.values(searched).some((value) => value !== '');
 
   const close = () => {
     setDialog(null);
@@ -69,21 +70,34 @@ export default function ConfigsPage() {
     setSelected([config]);
     setDialog(action);
   }, []);
-  const download = (file: Promise<Blob>) =>
-    run(async () => save(await file, `configurations-${namespaceId}.zip`), 'Exported');
+  const download = (exported: Promise<Export>) =>
+    run(async () => {
+      const { file, graysLeftOut: count } = await exported;
+      save(file, `configurations-${namespaceId}.zip`);
+      if (count === 0) return;
+      modal.warning({
+        title: t('{count} gray {count:release is|releases are} not in the export', { count }),
+        content: t(
+          'It has the contents for all clients. A comment in its file .metadata.yml names the gray releases.',
+        ),
+        okText: t('Close'),
+      });
+    }, 'Exported');
 
   return (
     <>
-      <Heading title={t('Configurations')}>
+      <Heading title={<InNamespace>{t('Configurations')}</InNamespace>}>
         {canWrite && <Button onClick={() => setDialog('import')}>{t('Import')}</Button>}
-        <Button onClick={() => void download(exportFound(query))}>
-          {isFiltered && total > 0 ? t('Export all {count}', { count: total.toLocaleString() }) : t('Export')}
-        </Button>
+        {total > 0 && !showsDeleted && (
+          <Button onClick={() => void download(exportFound(query))}>
+            {isFiltered ? t('Export all {count}', { count: total.toLocaleString() }) : t('Export')}
+          </Button>
+        )}
         {canWrite && (
           <Button
             type="primary"
             icon={<PlusOutlined />}
-            onClick={() => void navigate('/configs/edit')}
+            onClick={() => void navigate(pathIn('/configs/edit', namespaceId))}
           >
             {t('New configuration')}
           </Button>
@@ -101,37 +115,52 @@ export default function ConfigsPage() {
           label={t('Group')}
           onSearch={(groupName) => setFilter({ groupName })}
         />
-        <SearchField
-          value={filter.content}
-          label={t('Text in the content')}
-          onSearch={(content) => setFilter({ content })}
-        />
-        <SearchField
-          value={filter.configTags}
-          label={t('Tag')}
-          onSearch={(configTags) => setFilter({ configTags })}
-        />
-        <SearchField
-          value={filter.appName}
-          label={t('Application')}
-          onSearch={(appName) => setFilter({ appName })}
-        />
-        <Select
-          allowClear
-          className="short"
-          placeholder={t('Format')}
-          aria-label={t('Format')}
-          value={filter.type === '' ? null : filter.type}
-          onChange={(type: string | undefined) => setFilter({ type: type ?? '' })}
-          options={FORMATS.map((format) => ({ value: format, label: format.toUpperCase() }))}
+        {!showsDeleted && (
+          <>
+            <SearchField
+              value={filter.content}
+              label={t('Text in the content')}
+              onSearch={(content) => setFilter({ content })}
+            />
+            <SearchField
+              value={filter.configTags}
+              label={t('Tag')}
+              onSearch={(configTags) => setFilter({ configTags })}
+            />
+            <SearchField
+              value={filter.appName}
+              label={t('Application')}
+              onSearch={(appName) => setFilter({ appName })}
+            />
+            <Select
+              allowClear
+              className="short"
+              placeholder={t('Format')}
+              aria-label={t('Format')}
+              value={filter.type === '' ? null : filter.type}
+              onChange={(type: string | undefined) => setFilter({ type: type ?? '' })}
+              options={FORMATS.map((format) => ({ value: format, label: format.toUpperCase() }))}
+            />
+          </>
+        )}
+        <Segmented
+          aria-label={t('Show')}
+          value={show}
+          onChange={(next) => {
+            setSelected([]);
+            setFilter({ show: next });
+          }}
+          options={[
+            { value: 'all', label: t('All') },
+            { value: 'gray', label: t('Gray') },
+            { value: 'deleted', label: t('Deleted') },
+          ]}
         />
       </div>
       {selected.length > 0 && (
         <div className="selection">
           <span>{t('{count} selected', { count: selected.length })}</span>
-          <Button onClick={() => void download(exportSelected(selected))}>
-            {t('Export')}
-          </Button>
+          <Button onClick={() => void download(exportSelected(selected))}>{t('Export')}</Button>
           {canWrite && <Button onClick={() => setDialog('clone')}>{t('Copy to …')}</Button>}
           {canWrite && (
             <Button danger onClick={() => setDialog('delete')}>
@@ -143,61 +172,68 @@ export default function ConfigsPage() {
           </Button>
         </div>
       )}
-      <DataTable<ConfigSummary>
-        query={configs}
-        paging={{ pageNo, pageSize }}
-        onPage={setFilter}
-        rowKey="id"
-        empty={
-          isFiltered
-            ? t('No configuration fits. Search for less, or in another namespace.')
-            : t('No configurations here yet. Create one, or import an export of another server.')
-        }
-        rowSelection={{
-          selectedRowKeys: selected.map((one) => one.id),
-          preserveSelectedRowKeys: true,
-          onChange: (_, rows) => setSelected(rows),
-        }}
-        columns={[
-          {
-            title: t('Data ID'),
-            render: (_, one) => (
-              <>
-                <Name text={one.dataId} to={configPath({ ...one, namespaceId })} />
-                <span className="muted narrow-only">{plain(one.groupName)}</span>
-              </>
-            ),
-          },
-          {
-            title: t('Group'),
-            className: 'minor',
-            responsive: ['sm'],
-            render: (_, one) => <Name text={one.groupName} />,
-          },
-          {
-            title: t('Format'),
-            responsive: ['sm'],
-            render: (_, one) => <span className="format">{(one.type ?? 'text').toUpperCase()}</span>,
-          },
-          {
-            title: t('Application'),
-            className: 'minor',
-            responsive: ['md'],
-            render: (_, one) => <Name text={one.appName ?? ''} />,
-          },
-          {
-            title: t('Changed'),
-            responsive: ['md'],
-            render: (_, one) => <Time at={one.modifyTime} />,
-          },
-          {
-            key: 'actions',
-            align: 'right',
-            width: 48,
-            render: (_, one) => canWrite && <Actions config={one} onChoose={act} />,
-          },
-        ]}
-      />
+      {showsDeleted ? (
+        <DeletedList filter={query} onPage={setFilter} />
+      ) : (
+        <DataTable<ConfigSummary>
+          query={configs}
+          paging={{ pageNo, pageSize }}
+          onPage={setFilter}
+          rowKey="id"
+          empty={
+            isFiltered
+              ? t('No configuration fits. Search for less, or in another namespace.')
+              : t('No configurations here yet. Create one, or import an export of another server.')
+          }
+          rowSelection={{
+            selectedRowKeys: selected.map((one) => one.id),
+            preserveSelectedRowKeys: true,
+            onChange: (_, rows) => setSelected(rows),
+          }}
+          columns={[
+            {
+              title: t('Data ID'),
+              render: (_, one) => (
+                <>
+                  <span className="marked">
+                    <Name text={one.dataId} to={configPath(one)} />
+                    {one.grayCount > 0 && <Tag color="gold">{t('Gray')}</Tag>}
+                  </span>
+                  <span className="muted narrow-only">{plain(one.groupName)}</span>
+                </>
+              ),
+            },
+            {
+              title: t('Group'),
+              className: 'minor',
+              responsive: ['sm'],
+              render: (_, one) => <Name text={one.groupName} />,
+            },
+            {
+              title: t('Format'),
+              responsive: ['sm'],
+              render: (_, one) => <span className="format">{one.type.toUpperCase()}</span>,
+            },
+            {
+              title: t('Application'),
+              className: 'minor',
+              responsive: ['md'],
+              render: (_, one) => <Name text={one.appName} />,
+            },
+            {
+              title: t('Changed'),
+              responsive: ['md'],
+              render: (_, one) => <Time at={one.modifyTime} />,
+            },
+            {
+              key: 'actions',
+              align: 'right',
+              width: 48,
+              render: (_, one) => canWrite && <Actions config={one} onChoose={act} />,
+            },
+          ]}
+        />
+      )}
       {dialog === 'delete' && <DeleteDialog configs={selected} onClose={close} />}
       {dialog === 'clone' && <CloneDialog configs={selected} onClose={close} />}
       {dialog === 'import' && <ImportDialog onClose={close} />}

@@ -8,7 +8,7 @@ import { useTranslation } from '../i18n';
 
 interface Props {
   /** Whether the password of the first administrator is still to be set. */
-  needsAdmin: boolean;
+  needsAdmin?: boolean;
   onLogin: (login: Login) => void;
 }
 
@@ -19,7 +19,27 @@ interface Values {
 
 const FIRST_ADMIN = 'nacos';
 
-export function LoginPage({ needsAdmin, onLogin }: Props) {
+export function LoginPage(props: Props) {
+  return (
+    <main className="login">
+      <div className="login-form">
+        <div className="login-brand">
+          <Logo size={40} />
+          <h1>Pharos</h1>
+        </div>
+        <LoginForm {...props} />
+      </div>
+    </main>
+  );
+}
+
+interface FormProps extends Props {
+  /** User whose login has ended; another one has to log out first. */
+  username?: string;
+  onLogOut?: () => void;
+}
+
+export function LoginForm({ needsAdmin = false, username: known, onLogin, onLogOut }: FormProps) {
   const { t } = useTranslation();
   const [failure, setFailure] = useState('');
   const [isBusy, setBusy] = useState(false);
@@ -40,35 +60,49 @@ export function LoginPage({ needsAdmin, onLogin }: Props) {
   };
 
   return (
-    <main className="login">
-      <Form<Values> layout="vertical" onFinish={submit} className="login-form" size="large" requiredMark={false}>
-        <div className="login-brand">
-          <Logo size={40} />
-          <h1>Pharos</h1>
-        </div>
-        {needsAdmin && (
-          <Typography.Paragraph type="secondary">
-            {t('Choose the password of the first administrator. Its name is nacos.')}
-          </Typography.Paragraph>
-        )}
-        {!needsAdmin && (
-          <Form.Item name="username" label={t('User')} rules={[{ required: true, message: '' }]}>
-            <Input autoFocus autoComplete="username" />
-          </Form.Item>
-        )}
-        <Form.Item name="password" label={t('Password')} rules={[{ required: true, message: '' }]}>
-          <Input.Password autoComplete={needsAdmin ? 'new-password' : 'current-password'} />
+    <Form<Values>
+      name="login"
+      layout="vertical"
+      size="large"
+      requiredMark={false}
+      initialValues={{ username: known }}
+      onFinish={submit}
+    >
+      {needsAdmin && (
+        <Typography.Paragraph type="secondary">
+          {t('Choose the password of the first administrator. Its name is nacos.')}
+        </Typography.Paragraph>
+      )}
+      {!needsAdmin && (
+        <Form.Item name="username" label={t('User')} rules={[{ required: true, message: '' }]}>
+          <Input
+            autoFocus={known === undefined}
+            readOnly={known !== undefined}
+            autoComplete="username"
+          />
         </Form.Item>
-        {failure !== '' && <Alert type="error" showIcon title={failure} className="gap-below" />}
-        <Button type="primary" htmlType="submit" loading={isBusy} block>
-          {needsAdmin ? t('Set the password and log in') : t('Log in')}
+      )}
+      <Form.Item name="password" label={t('Password')} rules={[{ required: true, message: '' }]}>
+        <Input.Password
+          autoFocus={known !== undefined}
+          autoComplete={needsAdmin ? 'new-password' : 'current-password'}
+        />
+      </Form.Item>
+      {failure !== '' && <Alert type="error" showIcon title={failure} className="gap-below" />}
+      <Button type="primary" htmlType="submit" loading={isBusy} block>
+        {needsAdmin ? t('Set the password and log in') : t('Log in')}
+      </Button>
+      {onLogOut && (
+        <Button type="link" size="middle" className="gap-above" block onClick={onLogOut}>
+          {t('Log out, and discard what I have typed')}
         </Button>
-        {!needsAdmin && (
-          <Typography.Paragraph type="secondary" className="login-help">
-            {t('No password? On the machine of a node, this makes a new one:')} <code>pharos user reset nacos</code>
-          </Typography.Paragraph>
-        )}
-      </Form>
-    </main>
+      )}
+      {!needsAdmin && !onLogOut && (
+        <Typography.Paragraph type="secondary" className="login-help">
+          {t('No password? On the machine of a node, this makes a new one:')}{' '}
+          <code>pharos user reset nacos</code>
+        </Typography.Paragraph>
+      )}
+    </Form>
   );
 }

@@ -1,6 +1,6 @@
 import { PlusOutlined } from '@ant-design/icons';
 import { useQuery } from '@tanstack/react-query';
-import { Button, Form, Input } from 'antd';
+import { App, Button, Form, Input } from 'antd';
 import { useState } from 'react';
 import {
   createNamespace,
@@ -9,12 +9,15 @@ import {
   updateNamespace,
   type NamespaceText,
 } from '../api/cluster';
+import { listServices } from '../api/services';
 import type { Namespace } from '../api/types';
-import { useScope, useSession } from '../app/session';
+import { useSession } from '../app/session';
 import { DataTable } from '../components/DataTable';
+import { explain } from '../components/Failure';
 import { FormDialog } from '../components/FormDialog';
 import { Heading } from '../components/Heading';
 import { Name } from '../components/Name';
+import { pathIn } from '../components/paths';
 import { plain } from '../components/text';
 import { useConfirm } from '../components/useConfirm';
 import { useTranslation } from '../i18n';
@@ -22,19 +25,43 @@ import { useTranslation } from '../i18n';
 export default function NamespacesPage() {
   const { t } = useTranslation();
   const { isAdmin } = useSession();
-  const { choose } = useScope();
-  const confirm = useConfirm();
+  const { message, modal } = App.useApp();
+  const confirm = useConfirm('server');
   const [edited, setEdited] = useState<Namespace | 'new' | null>(null);
   const namespaces = useQuery({ queryKey: ['namespaces'], queryFn: listNamespaces });
 
-  const remove = (one: Namespace) =>
+  const remove = async (one: Namespace) => {
+    const name = plain(one.namespaceShowName);
+    const namespaceId = one.namespace;
+    const [services, fresh] = await Promise.all([
+      listServices({ namespaceId, pageNo: 1, pageSize: 1 }),
+      listNamespaces(),
+    ]);
+    const configs = fresh.find((other) => other.namespace === namespaceId)?.configCount ?? 0;
+    if (configs + services.totalCount > 0) {
+      modal.info({
+        title: t('{name} cannot be deleted yet', { name }),
+        content: t(
+          'It still has {configs} {configs:configuration|configurations} and {services} {services:service|services}. Delete those first.',
+          {
+            configs,
+            services: services.totalCount,
+          },
+        ),
+        okText: t('Close'),
+      });
+      return;
+    }
     confirm({
-      title: t('Delete {name}?', { name: plain(one.namespaceShowName) }),
-      effect: t('Its configurations and services stay; it leaves this list once it has none.'),
+      title: t('Delete {name}?', { name }),
+      effect: t('It has no configurations and no services.'),
       button: 'Delete',
       done: 'Deleted',
-      change: () => removeNamespace(one.namespace),
+      change: () => removeNamespace(namespaceId),
     });
+  };
+  const askRemove = (one: Namespace) =>
+    remove(one).catch((error: unknown) => void message.error(explain(error, t)));
 
   return (
     <>
@@ -56,13 +83,10 @@ export default function NamespacesPage() {
           {
             title: t('Name'),
             render: (_, one) => (
-              <Button
-                type="link"
-                className="name-button"
-                onClick={() => choose(one.namespace === '' ? 'public' : one.namespace)}
-              >
-                {plain(one.namespaceShowName)}
-              </Button>
+              <Name
+                text={one.namespaceShowName}
+                to={pathIn('/configs', one.namespace || 'public')}
+              />
             ),
           },
           { title: 'ID', render: (_, one) => <Name text={one.namespace || 'public'} /> },
@@ -82,7 +106,7 @@ export default function NamespacesPage() {
                   <Button type="link" size="small" onClick={() => setEdited(one)}>
                     {t('Edit')}
                   </Button>
-                  <Button type="link" size="small" danger onClick={() => remove(one)}>
+                  <Button type="link" size="small" danger onClick={() => askRemove(one)}>
                     {t('Delete')}
                   </Button>
                 </>

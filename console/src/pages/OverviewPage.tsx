@@ -1,20 +1,21 @@
 import { useQuery } from '@tanstack/react-query';
-import { Alert, Skeleton } from 'antd';
+import { Skeleton } from 'antd';
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import { readCluster } from '../api/cluster';
 import { readOverview } from '../api/overview';
-import { useSession } from '../app/session';
+import { useScope, useSession } from '../app/session';
 import { Failure } from '../components/Failure';
 import { Findings } from '../components/Findings';
 import { Heading } from '../components/Heading';
+import { pathIn } from '../components/paths';
 import { PushChart } from '../components/PushChart';
 import { plain } from '../components/text';
 import { useTranslation } from '../i18n';
 import { RoleTag } from './ClusterPage';
 import { FirstInstance } from './services/FirstInstance';
 
-const POLL_MILLIS = 2_000;
+const POLL_MILLIS = 3_000;
 
 export default function OverviewPage() {
   const { t } = useTranslation();
@@ -34,7 +35,7 @@ export default function OverviewPage() {
 
   return (
     <>
-      <Heading title={t('Overview')} />
+      <Heading title={t('Overview')} note={t('All namespaces together')} />
       <div className="figures">
         <Figure to="/services" name={t('Services')} value={now.services} />
         <Figure to="/services" name={t('Instances')} value={now.instances} />
@@ -82,23 +83,15 @@ export default function OverviewPage() {
         </Panel>
       )}
       <h2>{t('Findings')}</h2>
-      {cluster.data && cluster.data.refusal !== null && (
-        <Alert
-          type="error"
-          showIcon
-          className="gap-below"
-          title={t('Some changes are refused now')}
-          description={plain(cluster.data.refusal)}
-        />
-      )}
       {cluster.data && <Findings status={cluster.data} />}
     </>
   );
 }
 
 function Figure({ to, name, value }: { to: string; name: string; value: number }) {
+  const { namespaceId } = useScope();
   return (
-    <Link to={to} className="figure">
+    <Link to={pathIn(to, namespaceId)} className="figure">
       <span>{name}</span>
       <b>{value.toLocaleString()}</b>
     </Link>

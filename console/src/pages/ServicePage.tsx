@@ -6,32 +6,37 @@ import { listInstances, readService, removeService } from '../api/services';
 import type { ServiceDetail, ServiceKey } from '../api/types';
 import { resourceOf } from '../app/rights';
 import { RightsFor } from '../app/RightsFor';
-import { useSession } from '../app/session';
+import { useScope, useSession } from '../app/session';
 import { Failure } from '../components/Failure';
 import { Heading } from '../components/Heading';
 import { Metadata } from '../components/Metadata';
+import { InNamespace } from '../components/NamespaceTag';
+import { listPath } from '../components/paths';
 import { plain } from '../components/text';
 import { useConfirm } from '../components/useConfirm';
 import { useUrlState } from '../components/useUrlState';
 import { useTranslation } from '../i18n';
 import { ClusterSection } from './services/ClusterSection';
+import { InstanceCounts } from './services/InstanceCounts';
 import { ServiceDialog } from './services/ServiceDialog';
 import { SubscribersTab } from './services/SubscribersTab';
 
-const INITIAL = { namespaceId: 'public', groupName: 'DEFAULT_GROUP', serviceName: '', tab: 'instances' };
+const INITIAL = { groupName: 'DEFAULT_GROUP', serviceName: '', tab: 'instances' };
 
 export default function ServicePage() {
   const { t } = useTranslation();
-  const [{ tab, ...key }, setState] = useUrlState(INITIAL);
+  const { namespaceId } = useScope();
+  const [{ tab, ...names }, setState] = useUrlState(INITIAL);
+  const key = { namespaceId, ...names };
   const service = useQuery({
     queryKey: ['services', 'one', key],
     queryFn: () => readService(key),
   });
   if (service.isPending) return <Spin className="page-spin" delay={250} />;
-  if (service.isError) {
+  if (!service.data) {
     return (
       <>
-        <Heading title={plain(key.serviceName)} back="/services" />
+        <Heading title={<InNamespace>{plain(key.serviceName)}</InNamespace>} back="/services" />
         <Failure error={service.error} retry={() => void service.refetch()} />
       </>
     );
@@ -73,9 +78,9 @@ function Summary({ place, service }: Props) {
   const instances = useQuery({
     queryKey: ['services', 'count', place],
     queryFn: () => listInstances(place, '', 1, 1),
-    enabled: canWrite,
   });
-  const count = instances.data?.totalCount ?? 0;
+  const counts = instances.data?.service;
+  const count = counts?.instanceCount ?? 0;
 
   const remove = () =>
     confirm({
@@ -85,19 +90,26 @@ function Summary({ place, service }: Props) {
       done: 'Deleted',
       change: async () => {
         await removeService(place);
-        await navigate('/services');
+        await navigate(listPath('/services', place.namespaceId));
       },
     });
 
   return (
     <>
-      <Heading title={plain(place.serviceName)} back="/services" note={<Tag>{plain(place.groupName)}</Tag>}>
+      <Heading
+        title={<InNamespace>{plain(place.serviceName)}</InNamespace>}
+        back="/services"
+        note={<Tag>{plain(place.groupName)}</Tag>}
+      >
         {canWrite && (
           <>
             <Tooltip
               title={
                 count > 0 &&
-                t('It still has {count} instances. It can be deleted when they are gone.', { count })
+                t(
+                  'It still has {count} {count:instance|instances}. It can be deleted when they are gone.',
+                  { count },
+                )
               }
             >
               <Button danger disabled={instances.isPending || count > 0} onClick={remove}>
@@ -110,15 +122,24 @@ function Summary({ place, service }: Props) {
       </Heading>
       <Descriptions
         size="small"
-        column={{ xs: 1, md: 3 }}
+        column={{ xs: 1, md: 2, xl: 4 }}
         className="summary"
         items={[
+          {
+            key: 'counts',
+            label: t('Instances that take calls'),
+            children: <span>{counts && <InstanceCounts service={counts} />}</span>,
+          },
           {
             key: 'threshold',
             label: t('Protection threshold'),
             children: service.protectThreshold,
           },
-          { key: 'metadata', label: t('Metadata'), children: <Metadata values={service.metadata} /> },
+          {
+            key: 'metadata',
+            label: t('Metadata'),
+            children: <Metadata values={service.metadata} />,
+          },
           {
             key: 'kind',
             label: t('Kind'),

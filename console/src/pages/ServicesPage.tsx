@@ -8,11 +8,13 @@ import { useScope, useSession } from '../app/session';
 import { DataTable } from '../components/DataTable';
 import { Heading } from '../components/Heading';
 import { Name } from '../components/Name';
+import { InNamespace } from '../components/NamespaceTag';
 import { servicePath } from '../components/paths';
 import { SearchField } from '../components/SearchField';
 import { useUrlState } from '../components/useUrlState';
 import { useTranslation } from '../i18n';
 import { FirstInstance } from './services/FirstInstance';
+import { InstanceCounts } from './services/InstanceCounts';
 import { ServiceDialog } from './services/ServiceDialog';
 
 const INITIAL = { name: '', group: '', withInstances: false, pageNo: 1, pageSize: 20 };
@@ -23,14 +25,7 @@ export default function ServicesPage() {
   const { canWrite } = useSession();
   const [filter, setFilter] = useUrlState(INITIAL);
   const [isCreating, setCreating] = useState(false);
-  const query = {
-    namespaceId,
-    serviceNameParam: filter.name,
-    groupNameParam: filter.group,
-    ignoreEmptyService: filter.withInstances,
-    pageNo: filter.pageNo,
-    pageSize: filter.pageSize,
-  };
+  const query = { namespaceId, ...filter };
   const services = useQuery({
     queryKey: ['services', 'list', query],
     queryFn: () => listServices(query),
@@ -40,7 +35,7 @@ export default function ServicesPage() {
 
   return (
     <>
-      <Heading title={t('Services')}>
+      <Heading title={<InNamespace>{t('Services')}</InNamespace>}>
         {canWrite && (
           <Button type="primary" icon={<PlusOutlined />} onClick={() => setCreating(true)}>
             {t('New service')}
@@ -70,7 +65,7 @@ export default function ServicesPage() {
         query={services}
         paging={filter}
         onPage={setFilter}
-        rowKey={(one) => `${one.groupName}@@${one.name}`}
+        rowKey={servicePath}
         empty={
           isFiltered ? (
             t('No service fits. Search for less, or in another namespace.')
@@ -81,12 +76,7 @@ export default function ServicesPage() {
         columns={[
           {
             title: t('Service'),
-            render: (_, one) => (
-              <Name
-                text={one.name}
-                to={servicePath({ namespaceId, groupName: one.groupName, serviceName: one.name })}
-              />
-            ),
+            render: (_, one) => <Name text={one.serviceName} to={servicePath(one)} />,
           },
           {
             title: t('Group'),
@@ -95,15 +85,15 @@ export default function ServicesPage() {
             render: (_, one) => <Name text={one.groupName} />,
           },
           {
-            title: t('Healthy instances'),
-            render: (_, one) => <Health healthy={one.healthyInstanceCount} all={one.ipCount} />,
+            title: t('Instances that take calls'),
+            render: (_, one) => <InstanceCounts service={one} />,
           },
           { title: t('Clusters'), responsive: ['md'], dataIndex: 'clusterCount', align: 'right' },
           {
             key: 'protected',
             title: <span className="unseen">{t('Protected')}</span>,
             render: (_, one) =>
-              one.triggerFlag === 'true' && (
+              one.isProtected && (
                 <Tooltip
                   title={t(
                     'Too few instances are healthy, so clients get all of them, also unhealthy ones.',
@@ -117,15 +107,5 @@ export default function ServicesPage() {
       />
       {isCreating && <ServiceDialog onClose={() => setCreating(false)} />}
     </>
-  );
-}
-
-function Health({ healthy, all }: { healthy: number; all: number }) {
-  const state = healthy === all ? 'good' : healthy === 0 ? 'bad' : 'partly';
-  return (
-    <span className={`health ${all === 0 ? 'none' : state}`}>
-      <meter min={0} max={Math.max(all, 1)} value={healthy} />
-      <b>{healthy.toLocaleString()}</b> / {all.toLocaleString()}
-    </span>
   );
 }

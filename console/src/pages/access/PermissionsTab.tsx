@@ -1,6 +1,11 @@
 import { Button, Form, Input, Select, Tag } from 'antd';
 import { useState } from 'react';
-import { addPermission, listPermissions, removePermission, type Permission } from '../../api/access';
+import {
+  addPermission,
+  listPermissions,
+  removePermission,
+  type Permission,
+} from '../../api/access';
 import { useScope } from '../../app/session';
 import { FormDialog } from '../../components/FormDialog';
 import { Name } from '../../components/Name';
@@ -13,17 +18,17 @@ const ACTIONS: Record<string, Text> = { r: 'Read', w: 'Write', rw: 'Read and wri
 
 export function PermissionsTab() {
   const { t } = useTranslation();
-  const confirm = useConfirm();
+  const confirm = useConfirm('server');
   const [isAdding, setAdding] = useState(false);
   const nameOf = (action: string) => {
     const name = ACTIONS[action];
     return name ? t(name) : plain(action);
   };
-  const take = (one: Permission) =>
+  const revoke = (one: Permission) =>
     confirm({
-      title: t('Take this permission from {role}?', { role: plain(one.role) }),
+      title: t('Revoke this permission of {role}?', { role: plain(one.role) }),
       effect: plain(`${one.resource} · ${nameOf(one.action)}`),
-      button: 'Take it',
+      button: 'Revoke',
       done: 'Saved',
       change: () => removePermission(one),
     });
@@ -42,8 +47,8 @@ export function PermissionsTab() {
           { title: t('May'), render: (_, one) => <Tag>{nameOf(one.action)}</Tag> },
         ]}
         actions={(one) => (
-          <Button type="link" size="small" danger onClick={() => take(one)}>
-            {t('Take it')}
+          <Button type="link" size="small" danger onClick={() => revoke(one)}>
+            {t('Revoke')}
           </Button>
         )}
       />

@@ -1,6 +1,6 @@
 import { Button, Form, Input } from 'antd';
 import { useState } from 'react';
-import { addRole, listRoles, removeRole, type RoleBinding } from '../../api/access';
+import { addRole, ADMIN_ROLE, listRoles, removeRole, type RoleBinding } from '../../api/access';
 import { FormDialog } from '../../components/FormDialog';
 import { Name } from '../../components/Name';
 import { plain } from '../../components/text';
@@ -8,18 +8,18 @@ import { useConfirm } from '../../components/useConfirm';
 import { useTranslation } from '../../i18n';
 import { AccessList } from './AccessList';
 
-/** Has every right, and cannot be given away. */
-const ADMIN = 'ROLE_ADMIN';
-
 export function RolesTab() {
   const { t } = useTranslation();
-  const confirm = useConfirm();
+  const confirm = useConfirm('server');
   const [isAdding, setAdding] = useState(false);
-  const take = (one: RoleBinding) =>
+  const revoke = (one: RoleBinding) =>
     confirm({
-      title: t('Take {role} from {user}?', { role: plain(one.role), user: plain(one.username) }),
+      title: t('Revoke the role {role} of {user}?', {
+        role: plain(one.role),
+        user: plain(one.username),
+      }),
       effect: t('The user loses the permissions of this role.'),
-      button: 'Take it',
+      button: 'Revoke',
       done: 'Saved',
       change: () => removeRole(one),
     });
@@ -37,9 +37,9 @@ export function RolesTab() {
           { title: t('User'), render: (_, one) => <Name text={one.username} /> },
         ]}
         actions={(one) =>
-          one.role !== ADMIN && (
-            <Button type="link" size="small" danger onClick={() => take(one)}>
-              {t('Take it')}
+          one.role !== ADMIN_ROLE && (
+            <Button type="link" size="small" danger onClick={() => revoke(one)}>
+              {t('Revoke')}
             </Button>
           )
         }

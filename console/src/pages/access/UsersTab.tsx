@@ -1,6 +1,14 @@
-import { Button, Form, Input } from 'antd';
+import { useQuery } from '@tanstack/react-query';
+import { Button, Form, Input, Tag } from 'antd';
 import { useState } from 'react';
-import { changePassword, createUser, listUsers, removeUser } from '../../api/access';
+import {
+  ADMIN_ROLE,
+  changePassword,
+  createUser,
+  listRoles,
+  listUsers,
+  removeUser,
+} from '../../api/access';
 import { FormDialog } from '../../components/FormDialog';
 import { Name } from '../../components/Name';
 import { plain } from '../../components/text';
@@ -14,8 +22,15 @@ interface User {
 
 export function UsersTab() {
   const { t } = useTranslation();
-  const confirm = useConfirm();
+  const confirm = useConfirm('server');
   const [edited, setEdited] = useState<User | 'new' | null>(null);
+  const admins = useQuery({
+    queryKey: ['access', 'admins'],
+    queryFn: () =>
+      listRoles({ role: ADMIN_ROLE, username: '', search: 'blur', pageNo: 1, pageSize: 1000 }),
+  }).data?.pageItems;
+  const isAdmin = ({ username }: User) =>
+    admins?.some((one) => one.role === ADMIN_ROLE && one.username === username);
   const remove = ({ username }: User) =>
     confirm({
       title: t('Delete {name}?', { name: plain(username) }),
@@ -33,15 +48,27 @@ export function UsersTab() {
         empty="No user has such a name."
         add="New user"
         onAdd={() => setEdited('new')}
-        columns={[{ title: t('User'), render: (_, one) => <Name text={one.username} /> }]}
+        columns={[
+          {
+            title: t('User'),
+            render: (_, one) => (
+              <span className="marked">
+                <Name text={one.username} />
+                {isAdmin(one) && <Tag>{t('Administrator')}</Tag>}
+              </span>
+            ),
+          },
+        ]}
         actions={(one) => (
           <>
             <Button type="link" size="small" onClick={() => setEdited(one)}>
               {t('New password')}
             </Button>
-            <Button type="link" size="small" danger onClick={() => remove(one)}>
-              {t('Delete')}
-            </Button>
+            {isAdmin(one) === false && (
+              <Button type="link" size="small" danger onClick={() => remove(one)}>
+                {t('Delete')}
+              </Button>
+            )}
           </>
         )}
       />

@@ -2,8 +2,9 @@ import { Alert, Form, Select } from 'antd';
 import { useState } from 'react';
 import { cloneConfigs } from '../../api/configs';
 import type { ConfigSummary } from '../../api/types';
-import { useScope } from '../../app/session';
-import { plain } from '../../components/text';
+import { useScope, useSession } from '../../app/session';
+import { labelOf } from '../../app/useAddressScope';
+import { InNamespace } from '../../components/NamespaceTag';
 import { useTranslation } from '../../i18n';
 import { TransferDialog } from './TransferDialog';
 
@@ -16,14 +17,23 @@ interface Props {
 export function CloneDialog({ configs, onClose }: Props) {
   const { t } = useTranslation();
   const { namespaceId, namespaces } = useScope();
-  const targets = namespaces.filter((one) => one.namespace !== namespaceId);
+  const { mayWriteIn } = useSession();
+  const targets = namespaces.filter(
+    (one) => one.namespace !== namespaceId && mayWriteIn(one.namespace),
+  );
   const [target, setTarget] = useState(targets[0]?.namespace);
   return (
     <TransferDialog
-      title={t('Copy {count} configurations', { count: configs.length })}
+      title={
+        <InNamespace>
+          {t('Copy {count} {count:configuration|configurations} from', { count: configs.length })}
+        </InNamespace>
+      }
       button="Copy"
       write={
-        target === undefined ? undefined : (policy, run) => cloneConfigs(target, policy, configs, run)
+        target === undefined
+          ? undefined
+          : (policy, run) => cloneConfigs(target, policy, configs, run)
       }
       onClose={onClose}
     >
@@ -38,7 +48,7 @@ export function CloneDialog({ configs, onClose }: Props) {
             onChange={setTarget}
             options={targets.map((one) => ({
               value: one.namespace,
-              label: plain(one.namespaceShowName),
+              label: labelOf(targets, one.namespace),
             }))}
           />
         </Form.Item>

@@ -5,6 +5,7 @@ import { removeConfigs } from '../../api/configs';
 import type { ConfigSummary } from '../../api/types';
 import { Dialog } from '../../components/Dialog';
 import { explain } from '../../components/Failure';
+import { InNamespace } from '../../components/NamespaceTag';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 
@@ -44,7 +45,11 @@ export function DeleteDialog({ configs, onClose }: Props) {
 
   return (
     <Dialog
-      title={t('Delete {count} configurations?', { count: configs.length })}
+      title={
+        <InNamespace>
+          {t('Delete {count} {count:configuration|configurations}?', { count: configs.length })}
+        </InNamespace>
+      }
       okText={t('Delete')}
       okButtonProps={{ danger: true, loading: done !== null && failure === '' }}
       onOk={remove}
@@ -54,6 +59,9 @@ export function DeleteDialog({ configs, onClose }: Props) {
       }}
     >
       <p>{t('Clients that use them are told at once that they are gone. The history stays.')}</p>
+      {configs.some((one) => one.grayCount > 0) && (
+        <p>{t('Clients of gray releases keep their content.')}</p>
+      )}
       <ul className="affected">
         {configs.slice(0, SHOWN).map((one) => (
           <li key={one.id}>

@@ -1,16 +1,14 @@
-import { useQuery } from '@tanstack/react-query';
-import { Button, Empty, Spin, Tag } from 'antd';
-import { lazy, Suspense } from 'react';
-import { endGrayRelease, listGrayReleases, publish } from '../../api/configs';
+import { Alert, Button, Empty } from 'antd';
+import { endGrayRelease, publish } from '../../api/configs';
 import type { ConfigDetail, ConfigKey, GrayRelease } from '../../api/types';
 import { useSession } from '../../app/session';
-import { Failure } from '../../components/Failure';
 import { plain } from '../../components/text';
+import { clock } from '../../components/time';
 import { Time } from '../../components/Time';
 import { useConfirm } from '../../components/useConfirm';
+import { DiffView } from '../../editor/DiffView';
 import { useTranslation } from '../../i18n';
-
-const DiffView = lazy(() => import('../../editor/DiffView'));
+import { GrayRule } from './GrayRule';
 
 interface Props {
   place: ConfigKey;
@@ -18,17 +16,9 @@ interface Props {
 }
 
 /** Contents that only some clients receive. */
-export function GrayTab({ place, current }: Props) {
+export function GrayTab({ place, current, grays }: Props & { grays: GrayRelease[] }) {
   const { t } = useTranslation();
-  const releases = useQuery({
-    queryKey: ['configs', 'gray', place],
-    queryFn: () => listGrayReleases(place),
-  });
-  if (releases.isPending) return <Spin className="page-spin" delay={250} />;
-  if (releases.isError) {
-    return <Failure error={releases.error} retry={() => void releases.refetch()} />;
-  }
-  if (releases.data.length === 0) {
+  if (grays.length === 0) {
     return (
       <Empty
         className="empty"
@@ -39,7 +29,7 @@ export function GrayTab({ place, current }: Props) {
       />
     );
   }
-  return releases.data.map((release) => (
+  return grays.map((release) => (
     <Release key={release.name} place={place} current={current} release={release} />
   ));
 }
@@ -48,34 +38,51 @@ function Release({ place, current, release }: Props & { release: GrayRelease }) 
   const { t } = useTranslation();
   const { canWrite } = useSession();
   const confirm = useConfirm();
-  const format = current?.type ?? 'text';
-  const rule = plain(release.rule);
+  const isOvertaken =
+    current && current.modifyTime > release.modifyTime && current.md5 !== release.md5;
 
+  const differences = (
+    <>
+      {isOvertaken && (
+        <Alert
+          type="warning"
+          showIcon
+          className="overtaken"
+          title={t(
+            'The content of all others was published after this gray release, at {time}. Publishing this one to all undoes that change.',
+            { time: clock(current.modifyTime) },
+          )}
+        />
+      )}
+      <DiffView
+        before={current?.content ?? ''}
+        after={release.content}
+        format={current?.type ?? 'text'}
+        captions={[t('All other clients'), t('This gray release')]}
+      />
+    </>
+  );
   const toAll = () =>
     confirm({
       title: t('Publish this content to all clients?'),
-      effect: t('It replaces the content of all others, and this gray release ends.'),
+      effect: (
+        <>
+          <p>{t('It replaces the content of all others, and this gray release ends.')}</p>
+          {differences}
+        </>
+      ),
+      width: 1000,
       button: 'Publish to all',
       done: 'Published',
       change: async () => {
-        await publish(
-          {
-            ...place,
-            content: release.content,
-            type: format,
-            desc: current?.desc ?? '',
-            appName: current?.appName ?? '',
-            configTags: current?.configTags ?? '',
-          },
-          current?.md5 ? { expectedMd5: current.md5 } : {},
-        );
+        await publish(place, { content: release.content }, { replaces: current?.md5 ?? null });
         await endGrayRelease(place, release);
       },
     });
   const end = () =>
     confirm({
       title: t('End this gray release?'),
-      effect: t('{rule} receives the content of all others again.', { rule }),
+      effect: t('{rule} receives the content of all others again.', { rule: plain(release.rule) }),
       button: 'End it',
       done: 'Ended',
       change: () => endGrayRelease(place, release),
@@ -84,10 +91,7 @@ function Release({ place, current, release }: Props & { release: GrayRelease }) 
   return (
     <section className="card">
       <header>
-        <span>
-          {release.kind === 'tag' ? t('Clients with the tag') : t('Clients at')}{' '}
-          <Tag color="gold">{rule}</Tag>
-        </span>
+        <GrayRule release={release} />
         <span className="muted">
           <Time at={release.modifyTime} />
         </span>
@@ -100,9 +104,7 @@ function Release({ place, current, release }: Props & { release: GrayRelease }) 
           </span>
         )}
       </header>
-      <Suspense fallback={<Spin delay={250} />}>
-        <DiffView before={current?.content ?? ''} after={release.content} format={format} />
-      </Suspense>
+      {differences}
     </section>
   );
 }

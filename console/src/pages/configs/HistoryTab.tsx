@@ -1,85 +1,80 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { Button, Spin, Tag } from 'antd';
-import { lazy, Suspense, useState } from 'react';
-import { listHistory, publish, readHistory } from '../../api/configs';
-import type { ConfigDetail, ConfigKey, HistoryEntry } from '../../api/types';
-import { useSession } from '../../app/session';
+import { Button, Tag } from 'antd';
+import { useState } from 'react';
+import { listVersions } from '../../api/configs';
+import type { ConfigDetail, ConfigKey, GrayRelease, Version } from '../../api/types';
 import { DataTable } from '../../components/DataTable';
-import { Dialog } from '../../components/Dialog';
-import { Failure } from '../../components/Failure';
-import { plain } from '../../components/text';
+import { authorOf, plain } from '../../components/text';
 import { clock } from '../../components/time';
 import { Time } from '../../components/Time';
-import { useAction } from '../../components/useAction';
 import { useTranslation, type Text } from '../../i18n';
+import { VersionDialog } from './VersionDialog';
 
-const DiffView = lazy(() => import('../../editor/DiffView'));
-
-const OPERATIONS: Record<string, { text: Text; color: string }> = {
-  I: { text: 'Created', color: 'green' },
-  U: { text: 'Changed', color: 'blue' },
-  D: { text: 'Deleted', color: 'red' },
+const OPERATIONS: Record<Version['operation'], { text: Text; color: string }> = {
+  INSERT: { text: 'Created', color: 'green' },
+  UPDATE: { text: 'Changed', color: 'blue' },
+  DELETE: { text: 'Deleted', color: 'red' },
 };
-
-const author = ({ srcUser, srcIp }: HistoryEntry) =>
-  plain([srcUser, srcIp].filter((part) => (part ?? '') !== '').join(' · '));
 
 interface Props {
   place: ConfigKey;
   current: ConfigDetail | null;
+  grays: GrayRelease[];
 }
 
-/** Former contents, each comparable with today's, and a way back to it. */
-export function HistoryTab({ place, current }: Props) {
+/** The versions of a configuration: what was published when, and by whom. */
+export function HistoryTab({ place, current, grays }: Props) {
   const { t } = useTranslation();
   const [paging, setPaging] = useState({ pageNo: 1, pageSize: 20 });
-  const [shown, setShown] = useState<HistoryEntry | null>(null);
+  const [shown, setShown] = useState<Version | null>(null);
   const history = useQuery({
     queryKey: ['configs', 'history', place, paging],
-    queryFn: () => listHistory(place, paging.pageNo, paging.pageSize),
+    queryFn: () => listVersions(place, paging.pageNo, paging.pageSize),
     placeholderData: keepPreviousData,
   });
+  // A row has the current content until another one is published, and then gets its number.
+  const isShown = (one: Version) =>
+    one.at === shown?.at &&
+    one.operation === shown.operation &&
+    one.gray?.name === shown.gray?.name;
+  const version =
+    shown?.row === undefined ? (history.data?.pageItems.filter(isShown).at(-1) ?? shown) : shown;
   return (
     <>
-      <DataTable<HistoryEntry>
+      <DataTable<Version>
         query={history}
         paging={paging}
         onPage={setPaging}
-        rowKey="id"
+        rowKey={(one) => `${one.operation} ${one.row ?? ''} ${one.gray?.name ?? ''}`}
         empty={t('No history: it begins with the first publication.')}
-        onRow={(entry) => ({ onClick: () => setShown(entry), className: 'clickable' })}
+        onRow={(one) => ({ onClick: () => setShown(one), className: 'clickable' })}
         columns={[
           {
             title: t('When'),
-            render: (_, one) => (
-              <>
-                {clock(one.modifyTime)}{' '}
-                <span className="muted wide-only">
-                  <Time at={one.modifyTime} />
-                </span>
-                <span className="muted narrow-only">{author(one)}</span>
-              </>
-            ),
+            render: (_, one) =>
+              one.at === 0 ? (
+                t('Before the history begins')
+              ) : (
+                <>
+                  {clock(one.at)}{' '}
+                  <span className="muted wide-only">
+                    <Time at={one.at} />
+                  </span>
+                  <span className="muted narrow-only">{authorOf(one)}</span>
+                </>
+              ),
           },
           {
             title: t('Change'),
-            render: (_, one) => {
-              const operation = OPERATIONS[one.opType.trim()];
-              return (
-                <>
-                  <Tag color={operation?.color ?? 'default'}>
-                    {operation ? t(operation.text) : plain(one.opType)}
-                  </Tag>
-                  {one.publishType === 'gray' && <Tag color="gold">{t('Gray')}</Tag>}
-                </>
-              );
-            },
+            render: (_, { operation, gray, row }) => (
+              <span className="tags">
+                <Tag color={OPERATIONS[operation].color}>{t(OPERATIONS[operation].text)}</Tag>
+                {gray && <Tag color="gold">{`${t('Gray')} ${plain(gray.rule)}`}</Tag>}
+                {row === undefined && <Tag>{t('Published now')}</Tag>}
+              </span>
+            ),
           },
-          {
-            title: t('By'),
-            responsive: ['sm'],
-            render: (_, one) => author(one),
-          },
+          { title: t('By'), responsive: ['sm'], render: (_, one) => authorOf(one) },
           {
             key: 'open',
             align: 'right',
@@ -91,76 +86,15 @@ export function HistoryTab({ place, current }: Props) {
           },
         ]}
       />
-      {shown && (
-        <Version place={place} current={current} entry={shown} onClose={() => setShown(null)} />
+      {version && (
+        <VersionDialog
+          place={place}
+          current={current}
+          grays={grays}
+          version={version}
+          onClose={() => setShown(null)}
+        />
       )}
     </>
-  );
-}
-
-function Version({
-  place,
-  current,
-  entry,
-  onClose,
-}: Props & { entry: HistoryEntry; onClose: () => void }) {
-  const { t } = useTranslation();
-  const { canWrite } = useSession();
-  const run = useAction();
-  const version = useQuery({
-    queryKey: ['configs', 'version', place, entry.id],
-    queryFn: () => readHistory(place, entry.id),
-  });
-  const content = version.data?.content;
-  const type = current?.type ?? 'text';
-
-  const restore = async () => {
-    if (content === undefined) return;
-    const done = await run(
-      () =>
-        publish(
-          {
-            ...place,
-            content,
-            type,
-            desc: current?.desc ?? '',
-            appName: current?.appName ?? '',
-            configTags: current?.configTags ?? '',
-          },
-          current?.md5 ? { expectedMd5: current.md5 } : {},
-        ),
-      'Rolled back',
-    );
-    if (done) onClose();
-  };
-
-  return (
-    <Dialog
-      width={1000}
-      title={t('From today’s content to that of {time}', { time: clock(entry.modifyTime) })}
-      onCancel={onClose}
-      footer={
-        canWrite && (
-          <Button
-            type="primary"
-            disabled={content === undefined || content === current?.content}
-            onClick={() => void restore()}
-          >
-            {content !== undefined && content === current?.content
-              ? t('This is today’s content')
-              : t('Roll back to this content')}
-          </Button>
-        )
-      }
-    >
-      {version.isError && (
-        <Failure error={version.error} retry={() => void version.refetch()} />
-      )}
-      {content !== undefined && (
-        <Suspense fallback={<Spin delay={250} />}>
-          <DiffView before={current?.content ?? ''} after={content} format={type} />
-        </Suspense>
-      )}
-    </Dialog>
   );
 }

@@ -3,21 +3,18 @@ import { Form, Upload } from 'antd';
 import { useState } from 'react';
 import { importConfigs } from '../../api/configs';
 import { useScope } from '../../app/session';
-import { plain } from '../../components/text';
+import { InNamespace } from '../../components/NamespaceTag';
 import { useTranslation } from '../../i18n';
 import { TransferDialog } from './TransferDialog';
 
 /** Imports the ZIP file of an export, also of a Nacos server. */
 export function ImportDialog({ onClose }: { onClose: () => void }) {
   const { t } = useTranslation();
-  const { namespaceId, namespaces } = useScope();
+  const { namespaceId } = useScope();
   const [file, setFile] = useState<File | null>(null);
-  const namespace = namespaces.find((one) => one.namespace === namespaceId);
   return (
     <TransferDialog
-      title={t('Import into {namespace}', {
-        namespace: plain(namespace?.namespaceShowName ?? namespaceId),
-      })}
+      title={<InNamespace>{t('Import into')}</InNamespace>}
       button="Import"
       write={file ? (policy, run) => importConfigs(file, namespaceId, policy, run) : undefined}
       onClose={onClose}

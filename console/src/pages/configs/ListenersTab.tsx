@@ -1,8 +1,8 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Tag } from 'antd';
 import { useState } from 'react';
-import { listGrayReleases, listListeningClients } from '../../api/configs';
-import type { ConfigDetail, ConfigKey, ListeningClient } from '../../api/types';
+import { listListeningClients } from '../../api/configs';
+import type { ConfigDetail, ConfigKey, GrayRelease, ListeningClient } from '../../api/types';
 import { DataTable } from '../../components/DataTable';
 import { Name } from '../../components/Name';
 import { plain } from '../../components/text';
@@ -14,10 +14,11 @@ const POLL_MILLIS = 5_000;
 interface Props {
   place: ConfigKey;
   current: ConfigDetail | null;
+  grays: GrayRelease[];
 }
 
 /** Clients that are told of changes, and which content each of them has. */
-export function ListenersTab({ place, current }: Props) {
+export function ListenersTab({ place, current, grays }: Props) {
   const { t } = useTranslation();
   const [paging, setPaging] = useState({ pageNo: 1, pageSize: 20 });
   const listeners = useQuery({
@@ -26,13 +27,9 @@ export function ListenersTab({ place, current }: Props) {
     placeholderData: keepPreviousData,
     refetchInterval: POLL_MILLIS,
   });
-  const grays = useQuery({
-    queryKey: ['configs', 'gray', place],
-    queryFn: () => listGrayReleases(place),
-  });
   const stateOf = (md5: string) => {
     if (md5 === (current?.md5 ?? '')) return <Tag color="green">{t('Up to date')}</Tag>;
-    if (grays.data?.some((one) => one.md5 === md5)) {
+    if (grays.some((one) => one.md5 === md5)) {
       return <Tag color="gold">{t('That of a gray release')}</Tag>;
     }
     return <Tag color="orange">{md5 === '' ? t('None yet') : t('An older one')}</Tag>;

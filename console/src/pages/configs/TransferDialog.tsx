@@ -9,7 +9,7 @@ import { useTranslation, type Text } from '../../i18n';
 import { POLICIES, TransferResult } from './TransferResult';
 
 interface Props {
-  title: string;
+  title: ReactNode;
   button: Text;
   /** Absent while something is still to be chosen. */
   write: ((policy: string, run: Run) => Promise<ImportResult>) | undefined;

@@ -1,5 +1,5 @@
 import { Alert } from 'antd';
-import type { ImportResult } from '../../api/types';
+import type { ImportResult, Remark } from '../../api/types';
 import { plain } from '../../components/text';
 import { useTranslation, type Text } from '../../i18n';
 
@@ -10,45 +10,48 @@ export const POLICIES: { value: string; text: Text }[] = [
   { value: 'OVERWRITE', text: 'Replace those that exist' },
 ];
 
-/** An import may leave out thousands. */
-const SHOWN = 50;
-
-/** Says what an import or a copy has done. */
+/** Says what an import or a copy has done. It is a success only if everything was written. */
 export function TransferResult({ result }: { result: ImportResult }) {
   const { t } = useTranslation();
-  const left = [...(result.failData ?? []), ...(result.skipData ?? [])];
-  const strange = result.unrecognizedData ?? [];
-  const stopped = (result.failData ?? []).length > 0;
+  const { succCount: done, failData = [], skipData = [], unrecognizedData = [] } = result;
+  const { grayData = [], convertedData = [], ignoredData = [] } = result;
+  const left = [...failData, ...unrecognizedData, ...skipData];
+  const notes = [...grayData, ...convertedData, ...ignoredData];
   return (
-    <Alert
-      type={stopped ? 'warning' : 'success'}
-      showIcon
-      title={t('{done} written, {left} left as they were', {
-        done: result.succCount,
-        left: left.length,
-      })}
-      description={
-        left.length + strange.length > 0 && (
-          <ul className="affected">
-            {left.slice(0, SHOWN).map((one) => (
-              <li key={`${one.group} ${one.dataId}`}>
-                {plain(one.dataId)} <span className="muted">{plain(one.group)}</span>
-              </li>
-            ))}
-            {left.length > SHOWN && (
-              <li className="muted">{t('and {count} more', { count: left.length - SHOWN })}</li>
-            )}
-            {strange.slice(0, SHOWN).map((one) => (
-              <li key={one.itemName}>
-                {plain(one.itemName)} <span className="muted">{t('not in the list of the file')}</span>
-              </li>
-            ))}
-            {strange.length > SHOWN && (
-              <li className="muted">{t('and {count} more', { count: strange.length - SHOWN })}</li>
-            )}
-          </ul>
-        )
-      }
-    />
+    <>
+      {left.length === 0 && done > 0 ? (
+        <Alert type="success" showIcon title={t('{done} written', { done })} />
+      ) : (
+        <Alert
+          type="warning"
+          showIcon
+          title={t('{done} written, {left} not written', { done, left: left.length })}
+          description={left.length > 0 && <Remarks remarks={left} />}
+        />
+      )}
+      {notes.length > 0 && (
+        <Alert
+          type="info"
+          showIcon
+          className="gap-above"
+          title={t('Left out, or converted')}
+          description={<Remarks remarks={notes} />}
+        />
+      )}
+    </>
+  );
+}
+
+/** One text for all, because an import may name thousands. */
+function Remarks({ remarks }: { remarks: Remark[] }) {
+  const { t } = useTranslation();
+  const lines = remarks.map((one) => {
+    const name = 'itemName' in one ? one.itemName : `${one.group}/${one.dataId}`;
+    return plain(one.reason === undefined ? name : `${name}: ${t.server(one.reason)}`);
+  });
+  return (
+    <div className="remarks" tabIndex={0}>
+      {lines.join('\n')}
+    </div>
   );
 }

@@ -1,27 +1,37 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { Badge, Button, Switch, Tooltip } from 'antd';
+import { Button, Switch, Tag } from 'antd';
 import { useState } from 'react';
-import { listInstances, updateInstance } from '../../api/services';
-import type { Instance, ServiceCluster, ServiceKey } from '../../api/types';
+import {
+  listInstances,
+  overrideInstance,
+  removePersistentInstance,
+  resetOverride,
+} from '../../api/services';
+import type { Instance, Override, ServiceCluster, ServiceKey } from '../../api/types';
 import { useSession } from '../../app/session';
 import { DataTable } from '../../components/DataTable';
 import { Metadata } from '../../components/Metadata';
 import { plain } from '../../components/text';
 import { useAction } from '../../components/useAction';
+import { useConfirm } from '../../components/useConfirm';
 import { useTranslation } from '../../i18n';
 import { HealthCheckDialog } from './HealthCheckDialog';
 import { InstanceDialog } from './InstanceDialog';
+import { InstanceHealth } from './InstanceHealth';
 
 interface Props {
   place: ServiceKey;
   cluster: ServiceCluster;
 }
 
+const nameOf = ({ ip, port }: Instance) => plain(`${ip}:${port}`);
+
 /** The instances of one cluster of a service. */
 export function ClusterSection({ place, cluster }: Props) {
   const { t } = useTranslation();
   const { canWrite } = useSession();
   const run = useAction();
+  const confirm = useConfirm();
   const [paging, setPaging] = useState({ pageNo: 1, pageSize: 20 });
   const [edited, setEdited] = useState<Instance | null>(null);
   const [isChecking, setChecking] = useState(false);
@@ -30,6 +40,42 @@ export function ClusterSection({ place, cluster }: Props) {
     queryFn: () => listInstances(place, cluster.clusterName, paging.pageNo, paging.pageSize),
     placeholderData: keepPreviousData,
   });
+
+  const switchTo = (instance: Instance, enabled: boolean) => {
+    const change = () => overrideInstance(place, instance, { enabled });
+    const done = enabled ? 'The instance takes calls again' : 'Clients no longer call the instance';
+    const isLast =
+      instance.healthy && instance.weight > 0 && instances.data?.service.callableCount === 1;
+    if (enabled || !isLast) {
+      void run(change, done);
+      return;
+    }
+    confirm({
+      title: t('Switch off {name}?', { name: nameOf(instance) }),
+      effect: t('It is the last instance that takes calls. Clients then get none.'),
+      button: 'Switch off',
+      done,
+      change,
+    });
+  };
+  const reset = (instance: Instance) =>
+    confirm({
+      title: t('Reset the overrides of {name}?', { name: nameOf(instance) }),
+      effect: t(
+        'Clients get the instance as it has registered itself, also if it is switched off now.',
+      ),
+      button: 'Reset',
+      done: 'Saved',
+      change: () => resetOverride(place, instance),
+    });
+  const remove = (instance: Instance) =>
+    confirm({
+      title: t('Delete {name}?', { name: nameOf(instance) }),
+      effect: t('The instance stays away until it is registered again.'),
+      button: 'Delete',
+      done: 'Deleted',
+      change: () => removePersistentInstance(place, instance),
+    });
 
   return (
     <section className="card">
@@ -53,18 +99,7 @@ export function ClusterSection({ place, cluster }: Props) {
         rowKey={(one) => `${one.ip}:${one.port}`}
         empty={t('No instance is registered now.')}
         columns={[
-          {
-            title: t('Address'),
-            render: (_, one) => (
-              <Tooltip title={one.healthy ? t('Healthy') : t('Unhealthy')}>
-                <Badge
-                  className="instance"
-                  status={one.healthy ? 'success' : 'error'}
-                  text={<span className="address">{plain(`${one.ip}:${one.port}`)}</span>}
-                />
-              </Tooltip>
-            ),
-          },
+          { title: t('Address'), render: (_, one) => <InstanceHealth instance={one} /> },
           {
             title: t('Takes calls'),
             render: (_, one) => (
@@ -73,12 +108,7 @@ export function ClusterSection({ place, cluster }: Props) {
                 checked={one.enabled}
                 disabled={!canWrite}
                 aria-label={t('Takes calls')}
-                onChange={(enabled) =>
-                  run(
-                    () => updateInstance(place, { ...one, enabled }),
-                    enabled ? 'The instance takes calls again' : 'Clients no longer call the instance',
-                  )
-                }
+                onChange={(enabled) => switchTo(one, enabled)}
               />
             ),
           },
@@ -94,23 +124,57 @@ export function ClusterSection({ place, cluster }: Props) {
             render: (_, one) => <Metadata values={one.metadata} />,
           },
           {
+            title: t('Overridden'),
+            responsive: ['md'],
+            render: (_, { override }) => override && <Overrides override={override} />,
+          },
+          {
             key: 'edit',
             align: 'right',
             render: (_, one) =>
               canWrite && (
-                <Button type="link" size="small" onClick={() => setEdited(one)}>
-                  {t('Edit')}
-                </Button>
+                <>
+                  <Button type="link" size="small" onClick={() => setEdited(one)}>
+                    {t('Edit')}
+                  </Button>
+                  {one.override && (
+                    <Button type="link" size="small" onClick={() => reset(one)}>
+                      {t('Reset')}
+                    </Button>
+                  )}
+                  {!one.ephemeral && (
+                    <Button type="link" size="small" danger onClick={() => remove(one)}>
+                      {t('Delete')}
+                    </Button>
+                  )}
+                </>
               ),
           },
         ]}
       />
-      {edited && (
-        <InstanceDialog place={place} instance={edited} onClose={() => setEdited(null)} />
-      )}
+      {edited && <InstanceDialog place={place} instance={edited} onClose={() => setEdited(null)} />}
       {isChecking && (
         <HealthCheckDialog place={place} cluster={cluster} onClose={() => setChecking(false)} />
       )}
     </section>
+  );
+}
+
+/** What an operator has set, and what the instance therefore cannot change by registering again. */
+function Overrides({ override: { enabled, weight, metadata } }: { override: Override }) {
+  const { t } = useTranslation();
+  const parts = [
+    ...(enabled === undefined ? [] : [enabled ? t('Switched on') : t('Switched off')]),
+    ...(weight === undefined ? [] : [`${t('Weight')} ${weight}`]),
+    ...Object.entries(metadata).map(([key, value]) => plain(`${key}=${value}`)),
+  ];
+  return (
+    <span className="tags overrides">
+      {parts.map((part) => (
+        <Tag key={part} color="orange" title={part}>
+          {part}
+        </Tag>
+      ))}
+    </span>
   );
 }

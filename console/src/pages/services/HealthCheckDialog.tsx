@@ -3,6 +3,7 @@ import { updateCluster } from '../../api/services';
 import type { ServiceCluster, ServiceKey } from '../../api/types';
 import { FormDialog } from '../../components/FormDialog';
 import { fromRows, MetadataEditor, toRows, type Row } from '../../components/Metadata';
+import { InNamespace } from '../../components/NamespaceTag';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 
@@ -32,13 +33,18 @@ export function HealthCheckDialog({ place, cluster, onClose }: Props) {
       healthyCheckPort,
       useInstancePortForCheck,
       metadata: fromRows(metadata),
-      healthChecker: { type: values.type, ...(values.type === 'HTTP' ? http : {}) },
+      healthChecker: {
+        ...(values.type === cluster.healthChecker.type
+          ? cluster.healthChecker
+          : { type: values.type }),
+        ...(values.type === 'HTTP' ? http : {}),
+      },
     };
     return updateCluster(place, changed);
   };
   return (
     <FormDialog<Values>
-      title={plain(cluster.clusterName)}
+      title={<InNamespace>{plain(cluster.clusterName)}</InNamespace>}
       button="Save"
       done="Saved"
       initialValues={{

@@ -4,6 +4,7 @@ import type { ServiceDetail } from '../../api/types';
 import { useScope } from '../../app/session';
 import { FormDialog } from '../../components/FormDialog';
 import { fromRows, MetadataEditor, toRows, type Row } from '../../components/Metadata';
+import { InNamespace } from '../../components/NamespaceTag';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 
@@ -26,7 +27,11 @@ export function ServiceDialog({ service, onClose }: Props) {
   const { t } = useTranslation();
   const { namespaceId } = useScope();
   const change = ({ protectThreshold, metadata, ephemeral, ...names }: Values) => {
-    const settings = { protectThreshold, metadata: fromRows(metadata) };
+    const settings = {
+      protectThreshold,
+      metadata: fromRows(metadata),
+      selector: service?.selector ?? null,
+    };
     return service
       ? updateService(
           {
@@ -41,7 +46,7 @@ export function ServiceDialog({ service, onClose }: Props) {
 
   return (
     <FormDialog<Values>
-      title={service ? plain(service.serviceName) : t('New service')}
+      title={<InNamespace>{service ? plain(service.serviceName) : t('New service')}</InNamespace>}
       button={service ? 'Save' : 'Create'}
       done={service ? 'Saved' : 'Created'}
       initialValues={{

@@ -99,10 +99,15 @@ public final class ConfigVersionService {
                         });
     }
 
+    /** A publish without application or tags keeps them, so only an empty value clears them. */
     private static ConfigMetadata edited(ConfigMetadata before, Edit edit) {
         return new ConfigMetadata(
-                edit.app().or(before::app),
-                edit.tags().or(before::tags),
+                edit.app()
+                        .filter(app -> !app.isEmpty() || before.app().isPresent())
+                        .or(before::app),
+                edit.tags()
+                        .filter(tags -> !tags.isEmpty() || before.tags().isPresent())
+                        .or(before::tags),
                 edit.desc().or(before::desc).filter(desc -> !desc.isEmpty()),
                 before.use(),
                 before.effect(),

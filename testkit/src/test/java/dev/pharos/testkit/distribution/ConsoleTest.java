@@ -3,22 +3,28 @@ package dev.pharos.testkit.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.pharos.testkit.cluster.FreePorts;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
+import dev.pharos.testkit.mysql.MariaDb;
 import dev.pharos.testkit.repository.Repository;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,24 +39,119 @@ final class ConsoleTest {
     @Test
     void sourcesPassTheirChecks() throws Exception {
         assumeThat(CONSOLE.resolve("node_modules")).as("the console was built").exists();
-        run("", "npm", "run", "check");
-        run("", "npm", "test");
+        run(Map.of(), List.of("npm", "run", "check"));
+        run(Map.of(), List.of("npm", "test"));
     }
 
     @Test
     void worksInABrowser() throws Exception {
+        // The first file begins with a node that has nothing; the others have a namespace each.
+        browseAtOneNode(
+                "console",
+                Map.of(),
+                List.of(
+                        List.of("node"),
+                        List.of(
+                                "namespaces",
+                                "editing",
+                                "versions",
+                                "transfers",
+                                "services",
+                                "access",
+                                "tabs")));
+    }
+
+    @Test
+    @Tag("all")
+    void worksInTwentyTabs() throws Exception {
+        browseAtOneNode("console-tabs", Map.of("PHAROS_TABS", "20"), List.of(List.of("tabs")));
+    }
+
+    private static void browseAtOneNode(
+            String folder, Map<String, String> variables, List<List<String>> runs)
+            throws Exception {
         requireBrowser();
         UnpackedDistribution home =
-                UnpackedDistribution.into(Path.of("target", "console").toAbsolutePath());
+                UnpackedDistribution.into(Path.of("target", folder).toAbsolutePath());
         int port = FreePorts.forNodes(1);
         configure(home, "server.port=" + port, "pharos.auth.first-admin=false");
-        ProcessResult result = home.script(Map.of(), "startup.sh", "-m", "standalone");
-        assertThat(result.status()).as(result.text()).isZero();
+        start(home);
         try {
-            run(describe(home, port), "npm", "run", "test:browser", "node");
+            for (List<String> names : runs) {
+                browse(describe(home, port), variables, names);
+            }
         } finally {
             home.script(Map.of(), "shutdown.sh");
         }
+    }
+
+    /** The steps in the browser order here when to kill and to start the node and its database. */
+    @Test
+    void outlivesItsNodeAndItsDatabase() throws Exception {
+        requireBrowser();
+        UnpackedDistribution home =
+                UnpackedDistribution.into(Path.of("target", "console-outages").toAbsolutePath());
+        int port = FreePorts.forNodes(1);
+        try (MariaDb database = MariaDb.start(Path.of("target", "console-database"))) {
+            database.runFile("nacos", home.folder().resolve("conf/mysql-schema.sql"));
+            configure(
+                    home,
+                    "server.port=" + port,
+                    "nacos.core.auth.console.enabled=false",
+                    "spring.sql.init.platform=mysql",
+                    "db.num=1",
+                    "db.url.0=" + database.url("nacos"),
+                    "db.user=" + MariaDb.USER,
+                    "db.password=" + MariaDb.PASSWORD);
+            HttpServer control =
+                    HttpServer.create(
+                            new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+            offer(control, "/kill-database", database::kill);
+            offer(control, "/start-database", database::restart);
+            offer(control, "/kill-node", () -> kill(home));
+            offer(control, "/start-node", () -> start(home));
+            control.start();
+            try {
+                start(home);
+                String address = "http://127.0.0.1:" + control.getAddress().getPort() + "/";
+                browse(describe(home, port), Map.of("PHAROS_CONTROL", address), List.of("outages"));
+            } finally {
+                control.stop(0);
+                home.script(Map.of(), "shutdown.sh");
+            }
+        }
+    }
+
+    private interface Step {
+        void carryOut() throws IOException, InterruptedException;
+    }
+
+    private static void offer(HttpServer control, String path, Step step) {
+        control.createContext(
+                path,
+                exchange -> {
+                    try (exchange) {
+                        step.carryOut();
+                        exchange.sendResponseHeaders(204, -1);
+                    } catch (InterruptedException _) {
+                        Thread.currentThread().interrupt();
+                    }
+                });
+    }
+
+    /** Starts a node that leaves a part of this machine's addresses unchecked. */
+    private static void start(UnpackedDistribution home) throws IOException, InterruptedException {
+        Map<String, String> allowed =
+                Map.of("PHAROS_REGISTRY_ALLOWED_NETWORKS", "127.0.0.0/8,::1,!127.0.9.0/24");
+        ProcessResult result = home.script(allowed, "startup.sh", "-m", "standalone");
+        assertThat(result.status()).as(result.text()).isZero();
+    }
+
+    private static void kill(UnpackedDistribution home) throws IOException {
+        ProcessHandle node =
+                ProcessHandle.of(UnpackedDistribution.pid(home.folder())).orElseThrow();
+        node.destroyForcibly();
+        node.onExit().join();
     }
 
     @Test
@@ -67,12 +168,7 @@ final class ConsoleTest {
             Stream<String> described =
                     nodes.unpackedNodes().stream()
                             .map(node -> describe(node.home(), node.grpcPort() - 1000));
-            run(
-                    described.collect(Collectors.joining(",")),
-                    "npm",
-                    "run",
-                    "test:browser",
-                    "cluster");
+            browse(described.collect(Collectors.joining(",")), Map.of(), List.of("cluster"));
         }
     }
 
@@ -99,10 +195,19 @@ final class ConsoleTest {
         }
     }
 
-    /** Runs a command in the console's folder; {@code nodes} are those that its tests use. */
-    private static void run(String nodes, String... command) throws Exception {
+    /** Runs the tests in the files {@code tests/NAME.browser.ts} at these nodes. */
+    private static void browse(String nodes, Map<String, String> variables, List<String> names)
+            throws Exception {
+        Map<String, String> all = new HashMap<>(variables);
+        all.put("PHAROS_NODES", "[" + nodes + "]");
+        Stream<String> files = names.stream().map(name -> "tests/" + name + ".browser.ts");
+        run(all, Stream.concat(Stream.of("npm", "run", "test:browser"), files).toList());
+    }
+
+    /** Runs a command in the console's folder. */
+    private static void run(Map<String, String> variables, List<String> command) throws Exception {
         ProcessBuilder builder = new ProcessBuilder(command).directory(CONSOLE.toFile());
-        builder.environment().put("PHAROS_NODES", "[" + nodes + "]");
+        builder.environment().putAll(variables);
         builder.environment().put("NO_COLOR", "1");
         Process process = builder.redirectErrorStream(true).start();
         try (InputStream output = process.getInputStream()) {

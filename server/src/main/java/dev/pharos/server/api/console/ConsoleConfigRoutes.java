@@ -127,7 +127,10 @@ public final class ConsoleConfigRoutes {
         }
         ConfigSearch all =
                 new ConfigSearch(fields.namespace(), "", "", "", List.of(), List.of(), false);
-        return completedStage(transfers.export(call, fields.caller(), ids, all, true));
+        // Without ids, the export also names gray releases that have no formal version.
+        boolean isAll = ids.size() == configs.all(fields.caller(), fields.namespace()).size();
+        return completedStage(
+                transfers.export(call, fields.caller(), isAll ? List.of() : ids, all, true));
     }
 
     private CompletionStage<HttpResponse> deleted(HttpCall call) {

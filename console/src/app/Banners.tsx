@@ -1,0 +1,99 @@
+import { useQuery } from '@tanstack/react-query';
+import { Alert } from 'antd';
+import { Link, useLocation } from 'react-router';
+import { readCluster } from '../api/cluster';
+import type { Refusal } from '../api/types';
+import { configPath, pathIn } from '../components/paths';
+import { plain } from '../components/text';
+import { useTranslation, type Text } from '../i18n';
+import { useDraftKeys } from './drafts';
+import { useScope } from './session';
+
+const POLL_MILLIS = 10_000;
+
+const REFUSED: Record<Refusal['changes'], Text> = {
+  configs: 'Configurations and namespaces cannot be changed now, because of the database.',
+  others:
+    'Persistent instances, settings of services and instances, and accounts cannot be changed now.',
+  all: 'Configurations, namespaces, persistent instances, settings of services and instances, and accounts cannot be changed now.',
+};
+
+/** Says on every page which changes the node refuses, and what is wrong with its database. */
+export function StatusBanner() {
+  const { t } = useTranslation();
+  const { namespaceId } = useScope();
+  const { data } = useQuery({
+    queryKey: ['cluster'],
+    queryFn: readCluster,
+    refetchInterval: POLL_MILLIS,
+  });
+  const details = <Link to={pathIn('/cluster', namespaceId)}>{t('All details')}</Link>;
+  const ofDatabase = (data?.findings ?? []).filter(({ name }) =>
+    /database|removals|changes-lost/.test(name),
+  );
+  const isExplained = data?.refusals.some(({ changes }) => changes === 'configs');
+  return (
+    <div className="banners">
+      {data?.refusals.map(({ changes, reason, hasNoLeader }) => (
+        <Alert
+          key={changes}
+          type="error"
+          showIcon
+          data-refused={changes}
+          title={t(REFUSED[changes])}
+          description={
+            <>
+              <div>{plain(t.server(reason))}</div>
+              {hasNoLeader && <div>{t('Reads, ephemeral instances and pushes go on.')}</div>}
+            </>
+          }
+          action={details}
+        />
+      ))}
+      {!isExplained &&
+        ofDatabase.map(({ name, place, cause }) => (
+          <Alert
+            key={`${name} ${place}`}
+            type="warning"
+            showIcon
+            title={t('The database needs your attention.')}
+            description={plain(t.server(cause))}
+            action={details}
+          />
+        ))}
+    </div>
+  );
+}
+
+/** Leads back to what was typed on other pages. */
+export function DraftBanner() {
+  const { t } = useTranslation();
+  const { pathname, search } = useLocation();
+  const { namespaceId } = useScope();
+  const shown = new URLSearchParams(search);
+  const others = useDraftKeys().filter(
+    (key) =>
+      pathname !== '/configs/edit' ||
+      key.namespaceId !== namespaceId ||
+      key.groupName !== (shown.get('groupName') ?? '') ||
+      key.dataId !== (shown.get('dataId') ?? ''),
+  );
+  if (others.length === 0) return null;
+  return (
+    <Alert
+      type="info"
+      showIcon
+      className="gap-below drafts"
+      title={
+        <>
+          {t('Your drafts in this tab:')}
+          {others.map((key) => (
+            <Link key={configPath(key)} to={configPath(key)}>
+              {plain(`${key.dataId || t('New configuration')} · ${key.namespaceId}`)}
+            </Link>
+          ))}
+        </>
+      }
+    />
+  );
+}

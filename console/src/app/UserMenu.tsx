@@ -1,0 +1,77 @@
+import { KeyOutlined, LogoutOutlined } from '@ant-design/icons';
+import { App, Button, Dropdown, Form, Input } from 'antd';
+import { useState } from 'react';
+import { changeOwnPassword, logIn } from '../api/access';
+import { FormDialog } from '../components/FormDialog';
+import { plain } from '../components/text';
+import { useTranslation } from '../i18n';
+import { useDraftKeys } from './drafts';
+import { useSession } from './session';
+
+/** The user's name, with what every user may do to the own login. */
+export function UserMenu() {
+  const { t } = useTranslation();
+  const { modal } = App.useApp();
+  const { username, changeToken } = useSession();
+  const drafts = useDraftKeys();
+  const [isChanging, setChanging] = useState(false);
+
+  const logOut = () => {
+    if (drafts.length === 0) {
+      changeToken('');
+      return;
+    }
+    modal.confirm({
+      title: t('Log out, and discard your drafts?'),
+      okText: t('Log out'),
+      okButtonProps: { danger: true },
+      cancelText: t('Cancel'),
+      focusable: { autoFocusButton: 'cancel' },
+      onOk: () => changeToken(''),
+    });
+  };
+
+  return (
+    <>
+      <Dropdown
+        trigger={['click']}
+        autoFocus
+        menu={{
+          items: [
+            {
+              key: 'password',
+              icon: <KeyOutlined />,
+              label: t('Change my password'),
+              onClick: () => setChanging(true),
+            },
+            { key: 'out', icon: <LogoutOutlined />, label: t('Log out'), onClick: logOut },
+          ],
+        }}
+      >
+        <Button type="text" className="user">
+          {plain(username)}
+        </Button>
+      </Dropdown>
+      {isChanging && (
+        <FormDialog<{ old: string; password: string }>
+          title={t('Change my password')}
+          button="Save"
+          done="Saved"
+          change={async ({ old, password }) => {
+            await changeOwnPassword(old, password);
+            // A new password ends the tokens of the old one.
+            changeToken((await logIn(username, password)).accessToken);
+          }}
+          onClose={() => setChanging(false)}
+        >
+          <Form.Item name="old" label={t('Current password')} rules={[{ required: true }]}>
+            <Input.Password autoFocus autoComplete="current-password" />
+          </Form.Item>
+          <Form.Item name="password" label={t('The new password')} rules={[{ required: true }]}>
+            <Input.Password autoComplete="new-password" />
+          </Form.Item>
+        </FormDialog>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,113 @@
+import { useQuery } from '@tanstack/react-query';
+import { Alert, Button } from 'antd';
+import { publish, readVersion } from '../../api/configs';
+import type { ConfigDetail, ConfigFields, ConfigKey, GrayRelease, Version } from '../../api/types';
+import { useSession } from '../../app/session';
+import { Dialog } from '../../components/Dialog';
+import { Failure } from '../../components/Failure';
+import { InNamespace } from '../../components/NamespaceTag';
+import { authorOf } from '../../components/text';
+import { clock } from '../../components/time';
+import { useAction } from '../../components/useAction';
+import { DiffView } from '../../editor/DiffView';
+import { useTranslation } from '../../i18n';
+import { FieldChanges } from './FieldChanges';
+import { differing, fieldsOf } from './fields';
+
+/** What a version has where nothing was said, or where the tables of an old Nacos have no column. */
+const UNSAID: ConfigFields = { content: '', type: 'text', desc: '', appName: '', configTags: '' };
+
+interface Props {
+  place: ConfigKey;
+  current: ConfigDetail | null;
+  grays: GrayRelease[];
+  version: Version;
+  onClose: () => void;
+}
+
+/** Compares a version with what is published now, and publishes it again. */
+export function VersionDialog({ place, current, grays, version, onClose }: Props) {
+  const { t } = useTranslation();
+  const { canWrite } = useSession();
+  const run = useAction();
+  const { row, gray } = version;
+  const former = useQuery({
+    queryKey: ['version', place, row],
+    queryFn: () => readVersion(place, row ?? ''),
+    enabled: row !== undefined,
+  });
+  const now = current && fieldsOf(current);
+  const live = gray ? grays.find((one) => one.name === gray.name) : current;
+  const said = former.data
+    ? differing(UNSAID, former.data)
+    : live && row === undefined && { content: live.content };
+  const restored = said && { ...(now ?? UNSAID), ...said };
+  const isSame = now && restored && Object.keys(differing(now, restored)).length === 0;
+  const time = version.at === 0 ? t('Before the history begins') : clock(version.at);
+  const name = [time, authorOf(version)].filter((part) => part !== '').join(' · ');
+
+  const restore = async () => {
+    if (!restored) return;
+    const change = () =>
+      publish(place, now ? differing(now, restored) : restored, {
+        replaces: current?.md5 ?? null,
+        row,
+      });
+    if (await run(change, current ? 'Rolled back' : 'Restored')) onClose();
+  };
+  const action = current ? t('Roll back to this version') : t('Restore this version');
+
+  return (
+    <Dialog
+      width={1000}
+      title={
+        <InNamespace>
+          {version.operation === 'DELETE'
+            ? t('Deleted version: {name}', { name })
+            : t('Version: {name}', { name })}
+        </InNamespace>
+      }
+      onCancel={onClose}
+      footer={
+        canWrite && (
+          <Button
+            type="primary"
+            disabled={!restored || isSame === true}
+            onClick={() => void restore()}
+          >
+            {isSame ? t('This is what is published now') : action}
+          </Button>
+        )
+      }
+    >
+      {former.isError && <Failure error={former.error} retry={() => void former.refetch()} />}
+      {restored && (
+        <>
+          <DiffView
+            before={now?.content ?? ''}
+            after={restored.content}
+            format={restored.type}
+            captions={[t('Published now'), t('This version')]}
+          />
+          <FieldChanges before={now} after={restored} />
+        </>
+      )}
+      {canWrite && gray && (
+        <Alert
+          type="warning"
+          showIcon
+          className="gap-above"
+          title={t('This version was a gray release. Rolling back publishes it to all clients.')}
+        />
+      )}
+      {canWrite && grays.length > 0 && (
+        <Alert
+          type="warning"
+          showIcon
+          className="gap-above"
+          title={t('Clients of gray releases keep their content.')}
+        />
+      )}
+    </Dialog>
+  );
+}

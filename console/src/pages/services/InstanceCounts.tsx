@@ -1,0 +1,22 @@
+import type { ServiceSummary } from '../../api/types';
+import { useTranslation } from '../../i18n';
+
+/** How many instances of a service take calls, and why the others do not. */
+export function InstanceCounts({ service }: { service: ServiceSummary }) {
+  const { t } = useTranslation();
+  const { callableCount: callable, instanceCount: all, disabledCount, unhealthyCount } = service;
+  const state = callable === all ? 'good' : callable === 0 ? 'bad' : 'partly';
+  const reasons = [
+    disabledCount > 0 && t('{count} switched off', { count: disabledCount }),
+    unhealthyCount > 0 && t('{count} unhealthy', { count: unhealthyCount }),
+  ].filter((one) => one !== false);
+  return (
+    <>
+      <span className={`health ${all === 0 ? 'none' : state}`}>
+        <meter min={0} max={Math.max(all, 1)} value={callable} />
+        <b>{callable.toLocaleString()}</b> / {all.toLocaleString()}
+      </span>{' '}
+      {reasons.length > 0 && <span className="muted">({reasons.join(', ')})</span>}
+    </>
+  );
+}

@@ -1,0 +1,40 @@
+import { Badge } from 'antd';
+import type { Instance } from '../../api/types';
+import { plain } from '../../components/text';
+import { clock } from '../../components/time';
+import { useTranslation, type Text } from '../../i18n';
+
+const CAUSES: Record<Instance['check'], Text> = {
+  SELF_REPORTED: 'Its client sends no heartbeats, or has registered it as unhealthy.',
+  NOT_CHECKED: 'Not checked: it keeps the health that it has.',
+  NOT_ALLOWED:
+    'Not checked: its address is outside pharos.registry.allowed-networks. It keeps its registered health.',
+  ALIVE: 'It answers again, and becomes healthy after a few checks.',
+  NO_RESPONSE: 'It does not answer the health check.',
+  REFUSED: 'It refuses the connection of the health check, or answers it with an error.',
+};
+
+/** Address and health of an instance, and the reason where that is not plain. */
+export function InstanceHealth({ instance }: { instance: Instance }) {
+  const { t } = useTranslation();
+  const { ip, port, healthy, check, unhealthySince } = instance;
+  return (
+    <>
+      <Badge
+        className="instance"
+        status={healthy ? 'success' : 'error'}
+        text={<span className="address">{plain(`${ip}:${port}`)}</span>}
+      />
+      {healthy ? (
+        <span className="unseen">{t('Healthy')}</span>
+      ) : (
+        <div className="problem">
+          {unhealthySince === undefined
+            ? t('Unhealthy')
+            : t('Unhealthy since {time}', { time: clock(unhealthySince) })}
+        </div>
+      )}
+      {(!healthy || check === 'NOT_ALLOWED') && <div className="muted">{t(CAUSES[check])}</div>}
+    </>
+  );
+}

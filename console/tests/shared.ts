@@ -1,0 +1,132 @@
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, expect } from 'vitest';
+import { nodes, openBrowser, openPage, screenshotFailure } from './browser';
+
+/** Of the administrator of the node that several files of tests share. */
+export const PASSWORD = 'first-password';
+
+/** For what arrives by itself; a busy machine may take long. */
+export const WAIT = { timeout: 120_000, interval: 100 };
+
+export const url = nodes()[0]?.url ?? '';
+
+type Form = Record<string, string>;
+
+let adminToken = '';
+
+/** Calls the node as a program of the administrator would. */
+export async function call(method: string, path: string, form: Form = {}, headers: Form = {}) {
+  const response = await fetch(`${url}${path}?${new URLSearchParams(form).toString()}`, {
+    method,
+    headers: { Authorization: `Bearer ${adminToken}`, ...headers },
+  });
+  return response.text();
+}
+
+/** Calls an API with envelopes, and returns the data of an answer that must be a success. */
+export async function data<T>(method: string, path: string, form: Form, headers: Form = {}) {
+  const text = await call(method, path, form, headers);
+  expect(text).toContain('"code":0');
+  return (JSON.parse(text) as { data: T }).data;
+}
+
+export async function tokenOf(username: string, password: string): Promise<string> {
+  const body = new URLSearchParams({ username, password });
+  const response = await fetch(`${url}v3/auth/user/login`, { method: 'POST', body });
+  return response.ok ? ((await response.json()) as { accessToken: string }).accessToken : '';
+}
+
+/** Makes a user with one permission, and returns its token. Its password is `pw-of-` and its name. */
+export async function createUser(username: string, resource: string, action: string) {
+  await data('POST', 'v3/auth/user', { username, password: `pw-of-${username}` });
+  await data('POST', 'v3/auth/role', { role: `role-of-${username}`, username });
+  await data('POST', 'v3/auth/permission', { role: `role-of-${username}`, resource, action });
+  return tokenOf(username, `pw-of-${username}`);
+}
+
+export const createNamespace = (id: string) =>
+  data('POST', 'v3/console/core/namespace', { customNamespaceId: id, namespaceName: id });
+
+export interface Config extends Form {
+  namespaceId: string;
+  groupName: string;
+  dataId: string;
+}
+
+export const configIn = (namespaceId: string, dataId: string): Config => ({
+  namespaceId,
+  groupName: 'DEFAULT_GROUP',
+  dataId,
+});
+
+export const publish = (config: Config, fields: Form, headers: Form = {}) =>
+  data('POST', 'v3/console/cs/config', { ...config, ...fields }, headers);
+
+export const read = (config: Config) => data<Form | null>('GET', 'v3/console/cs/config', config);
+
+export const pathOf = (config: Config) => `configs/edit?${new URLSearchParams(config).toString()}`;
+
+export const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+export const dialog = (page: Page) => page.getByRole('dialog').last();
+
+/** Presses a button of the dialog; after a failure, its name may still have that of its spinner. */
+export const answer = (page: Page, name: string) =>
+  dialog(page)
+    .getByRole('button', { name: new RegExp(`^(loading )?${name}$`) })
+    .last()
+    .click();
+
+/** Types at the end of the editor. */
+export async function append(page: Page, text: string): Promise<void> {
+  await page.locator('.content-tab .cm-content').click();
+  await page.keyboard.press('Control+End');
+  await page.keyboard.insertText(text);
+  await page.getByText(/Not published yet|尚未发布/).waitFor();
+}
+
+/** Publishes what the editor has to all clients. */
+export async function publishDraft(page: Page): Promise<void> {
+  await button(page, 'Publish …').click();
+  await answer(page, 'Publish');
+  await page.getByText('Not published yet').waitFor({ state: 'detached' });
+}
+
+interface Visit {
+  /** Empty for none; the administrator's if absent. */
+  token?: string;
+  locale?: string;
+}
+
+/**
+ * Sets up a browser for the tests of a file, and returns the function that opens a page in a
+ * profile of its own. A test fails if one of its pages has thrown an error.
+ */
+export function withBrowser(): (path: string, visit?: Visit) => Promise<Page> {
+  let browser: Browser;
+  let problems: string[][] = [];
+  beforeAll(async () => {
+    // Refused if there is an administrator already.
+    await call('POST', 'v3/auth/user/admin', { password: PASSWORD });
+    adminToken = await tokenOf('nacos', PASSWORD);
+    browser = await openBrowser();
+  });
+  afterEach(async ({ task }) => {
+    if (task.result?.state === 'fail') await screenshotFailure(browser, task.name);
+    await Promise.all(browser.contexts().map((context) => context.close()));
+    const found = problems.flat();
+    problems = [];
+    expect(found).toEqual([]);
+  });
+  afterAll(() => browser.close());
+  return async (path, { token = adminToken, locale } = {}) => {
+    const [page, own] = await openPage(browser, locale);
+    problems.push(own);
+    await page.addInitScript((first) => {
+      if (localStorage.getItem('pharos.token') === null)
+        localStorage.setItem('pharos.token', first);
+    }, token);
+    await page.goto(`${url}#/${path}`);
+    return page;
+  };
+}
