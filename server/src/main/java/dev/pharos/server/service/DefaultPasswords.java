@@ -8,7 +8,7 @@ import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.AuditEntry;
 import dev.pharos.core.access.User;
 import dev.pharos.core.config.Author;
-import dev.pharos.server.files.ShellWords;
+import dev.pharos.core.text.ShellWords;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Findings;
 import java.util.HashMap;

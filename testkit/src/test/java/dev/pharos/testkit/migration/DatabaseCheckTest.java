@@ -1,6 +1,7 @@
 package dev.pharos.testkit.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.CliProcess;
 import dev.pharos.testkit.mysql.MariaDb;
@@ -8,6 +9,10 @@ import dev.pharos.testkit.mysql.NacosDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,7 +21,7 @@ final class DatabaseCheckTest {
     @TempDir private Path folder;
 
     @Test
-    void findsOddRowsAndChangesNothing() throws IOException {
+    void findsOddRowsAndChangesNothing() throws IOException, SQLException {
         try (MariaDb server = MariaDb.start(folder.resolve("db"), "--default-time-zone=+01:00")) {
             Path conf =
                     Files.writeString(
@@ -59,6 +64,26 @@ final class DatabaseCheckTest {
                     .contains("times of the history in GMT+08:00", "the database has UTC+01:00")
                     .contains("Nacos 2.5.1 to 3.0", "adds the tables pharos_state");
             assertThat(server.rows("nacos", "SHOW TABLES LIKE 'pharos%'")).isEmpty();
+
+            assertThat(withSlowCount(server, check).text()).containsPattern("config_info +8");
+        }
+    }
+
+    /** Runs a command while the history answers later than the URL's socketTimeout allows. */
+    private static CliProcess.Result withSlowCount(MariaDb server, String... command)
+            throws SQLException {
+        try (Connection connection = server.connect("nacos");
+                Statement statement = connection.createStatement()) {
+            statement.execute("LOCK TABLES his_config_info WRITE");
+            CompletableFuture<CliProcess.Result> result =
+                    CompletableFuture.supplyAsync(
+                            () -> CliProcess.types(command), Thread::startVirtualThread);
+            String slow =
+                    "SELECT id FROM information_schema.processlist WHERE info LIKE 'SELECT COUNT%'"
+                            + " AND time > 4";
+            await().until(() -> result.isDone() || !server.rows("nacos", slow).isEmpty());
+            statement.execute("UNLOCK TABLES");
+            return result.join();
         }
     }
 }

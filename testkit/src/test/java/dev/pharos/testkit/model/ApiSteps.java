@@ -203,23 +203,22 @@ record ApiSteps(Api api, Model model, Choices choose) {
         return "import " + key + " " + version + " " + policy;
     }
 
+    /** Imports a whole namespace, so that several changes are written together. */
     String exportAndImport() {
-        ConfigName from = choose.key();
-        ConfigName to = new ConfigName(target().namespace(), from.dataId());
-        Optional<Version> source = model.formal(from);
-        if (source.isEmpty()) {
+        String from = choose.key().namespace();
+        String to = target().namespace();
+        Map<ConfigName, Version> sources = new HashMap<>(model.formal);
+        sources.keySet().removeIf(key -> !key.namespace().equals(from));
+        if (sources.isEmpty()) {
             return publish();
         }
         upload(
-                to.namespace(),
+                to,
                 "OVERWRITE",
-                api.get(CONFIG + "/export")
-                        .with("namespaceId", from.namespace())
-                        .with("ids", id(from))
-                        .send()
-                        .bytes());
-        store(to, source.get().by("importer"));
-        return "export " + from + " and import it as " + to;
+                api.get(CONFIG + "/export").with("namespaceId", from).send().bytes());
+        sources.forEach(
+                (key, version) -> store(new ConfigName(to, key.dataId()), version.by("importer")));
+        return "export " + from + " and import it into " + to;
     }
 
     /** Returns a backup, which has the accounts only for an administrator. */

@@ -151,7 +151,12 @@ final class Model {
      * Returns the model after the restore of a backup into a database, which keeps its history, and
      * adds the versions that the backup replaces.
      */
-    Model restoredFrom(Model backup, List<ConfigName> keys) {
+    Model restoredFrom(Model backup) {
+        Set<ConfigName> keys = new HashSet<>();
+        for (Model side : List.of(this, backup)) {
+            keys.addAll(side.formal.keySet());
+            keys.addAll(side.grays.keySet());
+        }
         for (ConfigName key : keys) {
             Version wanted = backup.formal.get(key);
             if (wanted == null) {

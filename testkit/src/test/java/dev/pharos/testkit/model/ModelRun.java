@@ -127,10 +127,7 @@ final class ModelRun {
         node.close();
         node.restore(file);
         node.start();
-        model =
-                database.isPresent()
-                        ? model.restoredFrom(backedUp.get(), Choices.KEYS)
-                        : backedUp.get();
+        model = database.isPresent() ? model.restoredFrom(backedUp.get()) : backedUp.get();
         backedUp = Optional.empty();
         return "restore";
     }

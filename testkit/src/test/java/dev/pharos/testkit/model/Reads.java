@@ -14,6 +14,7 @@ import dev.pharos.testkit.model.Model.Right;
 import dev.pharos.testkit.model.Model.Version;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ record Reads(Api api, Store store, Model model) {
     void compare() {
         Set<ConfigName> keys = new LinkedHashSet<>(Choices.KEYS);
         keys.addAll(model.formal.keySet());
+        model.history.forEach(entry -> keys.add(entry.key()));
         for (ConfigName key : keys) {
             formal(key);
             grays(key);
@@ -138,6 +140,7 @@ record Reads(Api api, Store store, Model model) {
                 .filter(entry -> entry.gray().isEmpty() || store.hasWholeHistory());
     }
 
+    /** Compares the order within each release: a restore changes several in any order. */
     private void history(ConfigName key) {
         List<Members> entries =
                 api.get(HISTORY + "/list").of(key).wholeList().send().items().stream()
@@ -148,6 +151,7 @@ record Reads(Api api, Store store, Model model) {
                                                 .with("nid", text(row, "id"))
                                                 .send()
                                                 .data())
+                        .sorted(Comparator.comparing(json -> text(json, "grayName")))
                         .toList();
         assertThat(entries)
                 .map(this::entry)
@@ -155,6 +159,7 @@ record Reads(Api api, Store store, Model model) {
                 .containsExactlyElementsOf(
                         entries()
                                 .filter(entry -> entry.key().equals(key))
+                                .sorted(Comparator.comparing(HistoryEntry::gray))
                                 .map(this::entry)
                                 .toList());
         entries.forEach(entry -> isRecent(entry, "modifyTime"));
@@ -259,11 +264,16 @@ record Reads(Api api, Store store, Model model) {
     }
 
     private void audit() {
-        assertThat(api.get("/v3/auth/audit").wholeList().send().items())
-                .map(json -> text(json, "user") + ": " + text(json, "change"))
-                .filteredOn(line -> line.contains(" config="))
+        Comparator<String> byRelease =
+                Comparator.comparing(line -> line.substring(line.indexOf(" config=")));
+        assertThat(
+                        api.get("/v3/auth/audit").wholeList().send().items().stream()
+                                .map(json -> text(json, "user") + ": " + text(json, "change"))
+                                .filter(line -> line.contains(" config="))
+                                .sorted(byRelease))
                 .as("audit")
-                .containsExactlyInAnyOrderElementsOf(entries().map(Reads::auditLine).toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        entries().map(Reads::auditLine).sorted(byRelease).toList());
     }
 
     private static String auditLine(HistoryEntry entry) {

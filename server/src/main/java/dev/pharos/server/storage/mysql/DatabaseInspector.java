@@ -96,6 +96,7 @@ public final class DatabaseInspector {
         for (int attempt = 1; ; attempt++) {
             try (Session session = connector.open(() -> {})) {
                 session.waitAtMost(ANSWER_MAX);
+                session.update("SET SESSION lock_wait_timeout = " + ANSWER_MAX.toSeconds());
                 session.update("SET SESSION TRANSACTION READ ONLY");
                 session.rollback();
                 return inspect(session, connector.place());

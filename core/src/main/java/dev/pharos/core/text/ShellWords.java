@@ -1,6 +1,8 @@
-package dev.pharos.server.files;
+package dev.pharos.core.text;
 
-/** Writes paths into commands that messages name, so that the commands work when pasted. */
+/**
+ * Writes paths and names into commands that messages name, so that the commands work when pasted.
+ */
 public final class ShellWords {
     private ShellWords() {}
 
