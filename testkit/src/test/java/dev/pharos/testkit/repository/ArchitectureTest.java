@@ -77,7 +77,7 @@ final class ArchitectureTest {
                 layer(MEMORY),
                 layer(MODEL),
                 layer(TEXT),
-                layer(CONFIG).mayUse(MEMORY, MODEL),
+                layer(CONFIG).mayUse(MEMORY, MODEL, TEXT),
                 layer(ACCESS).mayUse(CONFIG, MEMORY, MODEL),
                 layer(NAMING).mayUse(MEMORY, MODEL),
                 layer(REPLICATION).mayUse(MODEL, NAMING));

@@ -263,6 +263,12 @@ final class ArchiveReader {
                                     Optional.ofNullable(item.get("use")),
                                     Optional.ofNullable(item.get("effect")),
                                     Optional.ofNullable(item.get("schema")))));
+            if (!word.isBlank() && ConfigTypes.ofWord(word).isEmpty()) {
+                remark(
+                        Kind.CONVERTED,
+                        file.name(),
+                        "its type " + word + " is unknown, and counts as text");
+            }
         } catch (ZipException e) {
             remark(Kind.UNRECOGNIZED, file.name(), String.valueOf(e.getMessage()));
         }

@@ -8,7 +8,7 @@ record FileRemark(Kind kind, String name, String reason) {
         UNRECOGNIZED,
         /** A system or an editor has added it. */
         IGNORED,
-        /** Its text was converted to UTF-8, or lost a byte-order mark. */
+        /** Its text was converted to UTF-8 or lost a byte-order mark, or its type is unknown. */
         CONVERTED
     }
 }

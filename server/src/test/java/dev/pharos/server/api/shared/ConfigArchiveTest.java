@@ -279,6 +279,14 @@ final class ConfigArchiveTest {
                         tuple("DEV/new", "it is not listed in .metadata.yml"));
     }
 
+    @Test
+    void namesAnUnknownType() throws Exception {
+        String yaml = "metadata: [{group: G, dataId: a, type: yamel}]";
+        assertThat(read(zip(Map.of("G/a", "a", ".metadata.yml", yaml))).remarks())
+                .extracting(FileRemark::reason)
+                .containsExactly("its type yamel is unknown, and counts as text");
+    }
+
     /** Whatever is cut off or changed, no other content comes out, and nothing is lost unnamed. */
     @Test
     void noticesDamage() throws Exception {
