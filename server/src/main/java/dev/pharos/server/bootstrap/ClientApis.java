@@ -311,7 +311,7 @@ record ClientApis(
                 new ServerState.Login(
                         settings.of(SettingKeys.AUTH_CLIENTS),
                         settings.of(loginPage),
-                        !createsAdmin && !accounts.isClaimed(),
+                        !createsAdmin && accounts.awaitsFirstAdmin(),
                         createsAdmin && accounts.isUnused()),
                 settings.of(SettingKeys.CONTENT_MAX),
                 settings.of(SettingKeys.HISTORY_RETENTION));

@@ -21,8 +21,12 @@ import java.util.stream.Stream;
  */
 public final class AuditService {
     private static final int SHOWN_MAX = 5_000;
+
+    /** A database keeps whole seconds, so the numbers in the ids order changes of the same time. */
     private static final Comparator<Change> BY_TIME =
-            (one, other) -> Long.compare(one.atMillis(), other.atMillis());
+            Comparator.comparingLong(Change::atMillis)
+                    .thenComparingInt(one -> one.id().length())
+                    .thenComparing(Change::id);
 
     private final AccessStateMachine accounts;
     private final ConfigStateMachine configs;
