@@ -165,6 +165,12 @@ public final class NodeAssembly implements AutoCloseable {
             // node is ready.
             naming.start();
             startJobs(services, naming, log.commands(), info.view());
+            new ClearTextCheck(
+                            runtime,
+                            configs,
+                            components.findings(),
+                            !settings.of(SettingKeys.AUTH_CLIENTS))
+                    .start();
             udpSubscriptions.start();
             info.console().pushes().start();
             start(grpc, ports);

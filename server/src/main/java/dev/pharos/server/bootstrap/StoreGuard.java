@@ -3,6 +3,7 @@ package dev.pharos.server.bootstrap;
 import dev.pharos.server.bootstrap.folder.DataFolder;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
+import dev.pharos.server.bootstrap.storage.PendingRestore;
 import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.settings.LoadedSettings;
@@ -13,18 +14,15 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.StateMachines;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 
 /**
  * Keeps a node from serving another store than the one with its configurations. An empty node
  * answers 404, and clients then drop what they have.
  */
 record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings findings) {
-    /**
-     * File that says that the node was started for the database of the image's variables. A start
-     * may fail before there is any other trace of that.
-     */
-    private static final String MARK = "uses-database";
-
+    private static final String DATABASE = "database";
+    private static final String FOLDER = "folder";
     private static final String FINDING = "store-not-used";
 
     /**
@@ -34,11 +32,15 @@ record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings findings) {
      *     only a copy of a database
      */
     LoadedSettings decide() throws IOException {
-        boolean hadDatabase =
-                Files.exists(folder.configCopy()) || Files.exists(folder.path().resolve(MARK));
-        boolean hadFolder = folder.hasData() && !hadDatabase;
+        // A start may fail before it has a copy of the database, and a restore moves that aside.
+        Path mark = folder.path().resolve(DataFolder.STORE);
+        String marked = Files.exists(mark) ? Files.readString(mark).strip() : "";
+        boolean hadFolder =
+                folder.hasData() && !Files.exists(folder.configCopy()) && !marked.equals(DATABASE);
+        boolean isOnlyRestored = marked.isEmpty() && PendingRestore.read(folder.path()).isPresent();
         switch (loaded.store()) {
-            case StoreChoice.Implied implied when hadFolder -> {
+            case StoreChoice.Implied implied when hadFolder && !isOnlyRestored -> {
+                AtomicFile.write(folder.path(), DataFolder.STORE, FOLDER);
                 findings.report(
                         new Findings.Finding(
                                 FINDING,
@@ -49,10 +51,12 @@ record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings findings) {
                                         + " EMBEDDED_STORAGE=embedded to stay (docs/mysql.md)"));
                 return loaded.with(new StoreChoice.DataFolder());
             }
-            case StoreChoice.Implied implied ->
-                    AtomicFile.write(folder.path(), MARK, implied.variable());
+            case StoreChoice.Implied _ ->
+                    AtomicFile.write(folder.path(), DataFolder.STORE, DATABASE);
             case StoreChoice.Unusable unusable when !hadFolder -> throw refusal(unusable);
-            case StoreChoice.DataFolder _ -> Files.deleteIfExists(folder.path().resolve(MARK));
+            case StoreChoice.DataFolder _ -> Files.deleteIfExists(mark);
+            case StoreChoice.Chosen _ when marked.equals(FOLDER) ->
+                    AtomicFile.write(folder.path(), DataFolder.STORE, DATABASE);
             case StoreChoice.Chosen _, StoreChoice.Unusable _ -> {}
         }
         return loaded;

@@ -27,9 +27,12 @@ public final class BackupRestorer {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
     private static final String ASIDE = "before-restore-";
 
-    /** Entries that are not moved aside: the lock, the log files and the restore's own folder. */
+    /**
+     * Entries that are not moved aside: the lock, the log files, the choice of the store and the
+     * restore's own folder.
+     */
     private static final List<String> STAYING =
-            List.of("pharos.lock", "logs", DataFolder.RESTORING);
+            List.of("pharos.lock", "logs", DataFolder.STORE, DataFolder.RESTORING);
 
     private BackupRestorer() {}
 

@@ -102,9 +102,11 @@ public final class ServiceCatalogService {
         if (fault.isPresent()) {
             return OutcomeStages.refused(fault.get());
         }
+        boolean hadHealthCheck =
+                hasHealthCheck(stateMachine.find(service).map(EncodedValue::value), cluster.name());
         CompletionStage<Void> updated =
                 appendIfExists(caller, service, new UpdateCluster(service, cluster));
-        return hasHealthCheck(cluster)
+        return hasHealthCheck(cluster) || !hadHealthCheck
                 ? updated
                 : updated.thenCompose(_ -> markAllHealthy(service, cluster.name()));
     }
@@ -126,6 +128,13 @@ public final class ServiceCatalogService {
             }
         }
         return done;
+    }
+
+    private static boolean hasHealthCheck(Optional<ServiceView> view, String cluster) {
+        return view.flatMap(ServiceView::definition)
+                .map(definition -> definition.clusters().get(cluster))
+                .map(ServiceCatalogService::hasHealthCheck)
+                .orElse(true);
     }
 
     private static boolean hasHealthCheck(InstanceCluster cluster) {
@@ -154,34 +163,30 @@ public final class ServiceCatalogService {
     }
 
     /**
-     * Refuses to set the health of an instance by hand. Heartbeats and health checks decide it, and
-     * persistent instances without health checks are always healthy. To take one out of traffic,
-     * disable it.
+     * Sets the health of a persistent instance whose cluster has no health checks. Heartbeats and
+     * health checks decide that of all others.
      *
      * <p>Fails: {@code FailedPrecondition}. In a cluster without health checks, only logs and
      * succeeds if there is no such instance or it is ephemeral, since the next heartbeat would
      * reset its health. Source: Nacos 2.5.1 and 3.0.3 (golden 12-naming-v1-service/hc-*).
      */
     public CompletionStage<Void> markHealth(
-            Caller caller, ServiceName service, Instance.Address target) {
+            Caller caller, ServiceName service, Instance.Address target, boolean isHealthy) {
         writer.access().requireWrite(caller, service);
         Optional<ServiceView> view =
                 stateMachine.findConclusively(service).map(EncodedValue::value);
-        boolean hasHealthCheck =
-                view.flatMap(ServiceView::definition)
-                        .map(definition -> definition.clusters().get(target.cluster()))
-                        .map(ServiceCatalogService::hasHealthCheck)
-                        .orElse(true);
-        if (hasHealthCheck) {
-            return refuseMarkHealth(service, target, "has health checks, which decide it");
+        if (hasHealthCheck(view, target.cluster())) {
+            return OutcomeStages.refused(
+                    new Fault.FailedPrecondition(
+                            "service",
+                            service.grouped(),
+                            "health cannot be set by hand: cluster "
+                                    + target.cluster()
+                                    + " has health checks, which decide it"));
         }
         Optional<Instance> instance = view.flatMap(all -> all.find(target));
         if (instance.filter(one -> !one.ephemeral()).isPresent()) {
-            return refuseMarkHealth(
-                    service,
-                    target,
-                    "has no health checks, so its instances are always healthy;"
-                            + " set enabled=false to take one out of traffic");
+            return writer.append(caller, new MarkHealth(service, target, isHealthy));
         }
         decisions.logIgnored(
                 caller,
@@ -190,18 +195,6 @@ public final class ServiceCatalogService {
                         ? "its heartbeats decide whether it is healthy"
                         : "it is not registered");
         return CompletableFuture.completedStage(null);
-    }
-
-    private static CompletionStage<Void> refuseMarkHealth(
-            ServiceName service, Instance.Address target, String reason) {
-        return OutcomeStages.refused(
-                new Fault.FailedPrecondition(
-                        "service",
-                        service.grouped(),
-                        "health cannot be set by hand: cluster "
-                                + target.cluster()
-                                + " "
-                                + reason));
     }
 
     /** Returns the overrides of the addresses of a service. */

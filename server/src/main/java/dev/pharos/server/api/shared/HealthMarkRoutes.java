@@ -37,7 +37,11 @@ public final class HealthMarkRoutes {
     private CompletionStage<HttpResponse> mark(HttpCall call) {
         RequestFields fields = new RequestFields(call);
         fields.required("healthy");
-        return catalog.markHealth(fields.caller(), fields.service(), fields.address())
+        return catalog.markHealth(
+                        fields.caller(),
+                        fields.service(),
+                        fields.address(),
+                        fields.flag("healthy", true))
                 .thenApply(_ -> Results.ok());
     }
 }

@@ -31,6 +31,9 @@ public final class DataFolder implements AutoCloseable {
     /** Name of the file with the persistent cluster state. */
     public static final String CLUSTER_STATE = "cluster";
 
+    /** Name of the file that says which store a node uses when its settings leave that open. */
+    public static final String STORE = "store";
+
     private static final String NODE_ID = "node-id";
     private static final String OPERATOR_TOKEN = "operator-token";
     private static final String OPERATOR_CERTIFICATE = "operator-certificate";

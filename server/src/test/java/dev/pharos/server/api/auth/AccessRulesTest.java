@@ -54,6 +54,7 @@ final class AccessRulesTest {
                     "POST /v3/admin/cs/config/clone",
                     "DELETE /v3/admin/cs/config/batch",
                     "GET /v3/admin/cs/capacity",
+                    "GET /v3/client/ai/capabilities",
                     "GET /v3/console/core/namespace/list",
                     "GET /v3/console/core/namespace",
                     "GET /v3/console/core/namespace/exist",

@@ -8,6 +8,7 @@ import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.net.http.HttpResponse;
 import java.util.Base64;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -81,6 +82,23 @@ final class DisclosureTest {
                                 "accessToken",
                                 developer))
                 .isEqualTo(200);
+    }
+
+    /** Findings need no login. */
+    @Test
+    void findingNamesNoConfiguration() throws Exception {
+        node.ask(
+                "POST",
+                SECRET.replace("merger", "cipher-merger"),
+                "content=x",
+                "accessToken",
+                admin);
+        assertThat(
+                        Awaitility.await()
+                                .until(
+                                        () -> node.ask("GET", "/actuator/health", "").body(),
+                                        text -> text.contains("cipher-in-clear")))
+                .doesNotContain("merger");
     }
 
     @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import java.util.concurrent.Callable;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -58,6 +60,17 @@ final class OpenNodeTest {
                                 .body())
                 .isEqualTo("ok");
         assertThat(node.ask("GET", instance, "").body()).contains("\"weight\":3.0");
+    }
+
+    @Test
+    void reportsACipherConfigurationUntilItIsEncrypted() throws Exception {
+        String config = "/v1/cs/configs?group=G&dataId=cipher-aes-db";
+        Callable<String> health = () -> node.ask("GET", "/actuator/health", "").body();
+        node.ask("POST", config, "content=secret");
+        assertThat(Awaitility.await().until(health, text -> text.contains("cipher-in-clear")))
+                .contains("public/G/cipher-aes-db");
+        node.ask("POST", config, "content=c2VjcmV0&encryptedDataKey=key");
+        Awaitility.await().until(health, text -> !text.contains("cipher-in-clear"));
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.pharos.server.api.json.NamingJson;
 import dev.pharos.server.api.json.TrimmedParameters;
 import dev.pharos.server.service.ServiceCatalogService;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -59,13 +60,19 @@ final class HealthRoutes {
     }
 
     private CompletionStage<HttpResponse> mark(HttpCall call) {
-        if (NamingParameters.params(call).text("healthy", "valid").isEmpty()) {
+        Optional<String> healthy = NamingParameters.params(call).text("healthy", "valid");
+        if (healthy.isEmpty()) {
             throw new FaultException(new Fault.Invalid("healthy", "", "a value"));
         }
         ServiceName service = NamingParameters.service(call);
         Instance.Address address = NamingParameters.address(call);
         return NamingResponses.ok(
-                call, catalog.markHealth(NamingParameters.caller(call), service, address));
+                call,
+                catalog.markHealth(
+                        NamingParameters.caller(call),
+                        service,
+                        address,
+                        TrimmedParameters.isYes(healthy.get())));
     }
 
     private CompletionStage<HttpResponse> updateCluster(HttpCall call) {

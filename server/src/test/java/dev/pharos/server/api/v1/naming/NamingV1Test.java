@@ -350,6 +350,24 @@ final class NamingV1Test {
     }
 
     @Test
+    void setsTheHealthOfAPersistentInstanceWithoutChecksByHand() {
+        api.send("POST", "instance?serviceName=s&ephemeral=false" + AT);
+        String verdict = "health/instance?serviceName=s&healthy=false" + AT;
+        assertThat(api.send("PUT", verdict)).startsWith("400 ");
+        String unchecked =
+                "cluster?serviceName=s&clusterName=DEFAULT&checkPort=80&healthChecker="
+                        + "%7B%22type%22:%22NONE%22%7D&useInstancePort4Check=true";
+        api.send("PUT", unchecked);
+        String statuses = "instance/statuses?key=DEFAULT_GROUP%40%40s";
+
+        assertThat(api.send("PUT", verdict)).isEqualTo("ok");
+        assertThat(api.send("PUT", unchecked)).isEqualTo("ok");
+        assertThat(api.send("GET", statuses)).contains("80_false");
+        assertThat(api.send("PUT", verdict.replace("false", "true"))).isEqualTo("ok");
+        assertThat(api.send("GET", statuses)).contains("80_true");
+    }
+
+    @Test
     void ignoresHealthSetByHandForInstancesWithHeartbeats() {
         api.send("POST", "instance?serviceName=s" + AT);
         String verdict = "health/instance?serviceName=s&healthy=false" + AT;
