@@ -204,7 +204,7 @@ final class DatabaseLossTest {
                         server.rows(
                                 "nacos",
                                 "SELECT c.data_id = t.tag_name FROM config_info c JOIN"
-                                    + " config_tags_relation t USING (id)"))
+                                        + " config_tags_relation t USING (id)"))
                 .hasSize(11)
                 .containsOnly(List.of("1"));
         publish(first, "c0", "goes on");

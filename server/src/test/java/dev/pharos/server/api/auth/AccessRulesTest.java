@@ -63,6 +63,8 @@ final class AccessRulesTest {
                     "GET /v3/console/ops/overview",
                     "GET /v3/console/ops/cluster",
                     "POST /v3/console/ops/config/import",
+                    "GET /v3/console/ops/config/version",
+                    "GET /v3/console/ops/service/troubled",
                     "GET /v3/console/ops/rights",
                     "GET /v3/console/cs/config/export2",
                     "POST /v3/console/cs/config/import",
