@@ -133,7 +133,8 @@ public final class HealthCheckScheduler {
                 new Findings.Finding(
                         NOT_CHECKED,
                         ALLOWED_NETWORKS,
-                        "persistent instances outside the allowed networks are not checked and keep their health: %d, such as %s of %s"
+                        ("persistent instances outside the allowed networks are not checked"
+                                        + " and keep their health: %d, such as %s of %s")
                                 .formatted(
                                         outside.size(), example.address().ip(), example.service()),
                         "add their network to "

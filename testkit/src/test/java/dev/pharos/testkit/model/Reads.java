@@ -331,7 +331,8 @@ record Reads(Api api, Store store, Model model) {
                         database.rows(
                                 "SELECT tenant_id, data_id, content, md5, type, app_name, c_desc,"
                                         + " (SELECT GROUP_CONCAT(tag_name ORDER BY nid) FROM"
-                                        + " config_tags_relation t WHERE t.id = c.id) FROM config_info"
+                                        + " config_tags_relation t WHERE t.id = c.id) FROM"
+                                        + " config_info"
                                         + " c"))
                 .as("table config_info")
                 .containsExactlyInAnyOrderElementsOf(rows);

@@ -229,7 +229,8 @@ final class DatabaseLossTest {
         for (int i = 0; i < 40; i++) {
             server.run(
                     "nacos",
-                    "INSERT INTO large (data_id, group_id, tenant_id, content) VALUES ('c%d', 'g', '', REPEAT('%d', 4000000))"
+                    ("INSERT INTO large (data_id, group_id, tenant_id, content) VALUES ('c%d',"
+                                    + " 'g', '', REPEAT('%d', 4000000))")
                             .formatted(i, 10 + i));
         }
         server.run("nacos", "RENAME TABLE config_info TO small, large TO config_info");
