@@ -22,17 +22,14 @@ beforeAll(async () => {
   await publish(CONFIG, { content: 'one' });
 });
 
-/** Seven are more than a browser has connections for; the long run asks for twenty. */
-const TABS = Number(process.env['PHAROS_TABS'] ?? 7);
-
-test('many tabs work with one login', async () => {
+test('twenty tabs work with one login', async () => {
   const first = await open(pathOf(CONFIG), { token: '' });
   await first.getByLabel('User').fill('nacos');
   await first.getByLabel('Password').fill(PASSWORD);
   await button(first, 'Log in').click();
   await append(first, ' two');
   const others = [];
-  for (let count = 1; count < TABS; count++) {
+  for (let count = 1; count < 20; count++) {
     const tab = await first.context().newPage();
     await tab.goto(`${url}#/namespaces`);
     await tab.locator('[data-connection=live]').waitFor();

@@ -3,6 +3,7 @@ import { Alert } from 'antd';
 import { Link, useLocation } from 'react-router';
 import { readCluster } from '../api/cluster';
 import type { Refusal } from '../api/types';
+import { causeOf } from '../components/Findings';
 import { configPath, pathIn } from '../components/paths';
 import { plain } from '../components/text';
 import { useTranslation, type Text } from '../i18n';
@@ -51,13 +52,13 @@ export function StatusBanner() {
         />
       ))}
       {!isExplained &&
-        ofDatabase.map(({ name, place, cause }) => (
+        ofDatabase.map((finding) => (
           <Alert
-            key={`${name} ${place}`}
+            key={`${finding.name} ${finding.place}`}
             type="warning"
             showIcon
             title={t('The database needs your attention.')}
-            description={plain(t.server(cause))}
+            description={plain(causeOf(finding, t))}
             action={details}
           />
         ))}

@@ -30,6 +30,12 @@ const unreachable = ({ nodes }: ClusterStatus, t: Translate): Finding[] =>
           : t('Start the node, or take it out of the list of nodes if it is gone for good.'),
     }));
 
+/** Returns the cause; one without a translation follows that of the finding's name. */
+export function causeOf({ name, cause }: Finding, t: Translate): string {
+  const [subject, translated] = [t.server(name), t.server(cause)];
+  return subject !== name && translated === cause ? `${subject}：${cause}` : translated;
+}
+
 /** Conditions that an operator should resolve. */
 export function Findings({ status }: { status: ClusterStatus }) {
   const { t } = useTranslation();
@@ -79,7 +85,7 @@ export function Findings({ status }: { status: ClusterStatus }) {
           key={`${finding.name} ${finding.place}`}
           type="warning"
           showIcon
-          title={plain(t.server(finding.cause))}
+          title={plain(causeOf(finding, t))}
           description={
             <>
               <b>{t('What to do')}</b> {plain(t.server(finding.remedy))}

@@ -48,28 +48,16 @@ final class ConsoleTest {
         // The first file begins with a node that has nothing; the others have a namespace each.
         browseAtOneNode(
                 "console",
-                Map.of(),
-                List.of(
-                        List.of("node"),
-                        List.of(
-                                "namespaces",
-                                "editing",
-                                "versions",
-                                "transfers",
-                                "services",
-                                "access",
-                                "tabs")));
+                List.of(List.of("node"), List.of("namespaces", "editing", "versions", "services")));
     }
 
     @Test
     @Tag("all")
-    void worksInTwentyTabs() throws Exception {
-        browseAtOneNode("console-tabs", Map.of("PHAROS_TABS", "20"), List.of(List.of("tabs")));
+    void worksForManyUsersAndTabs() throws Exception {
+        browseAtOneNode("console-users", List.of(List.of("access", "transfers", "tabs")));
     }
 
-    private static void browseAtOneNode(
-            String folder, Map<String, String> variables, List<List<String>> runs)
-            throws Exception {
+    private static void browseAtOneNode(String folder, List<List<String>> runs) throws Exception {
         requireBrowser();
         UnpackedDistribution home =
                 UnpackedDistribution.into(Path.of("target", folder).toAbsolutePath());
@@ -78,7 +66,7 @@ final class ConsoleTest {
         start(home);
         try {
             for (List<String> names : runs) {
-                browse(describe(home, port), variables, names);
+                browse(describe(home, port), Map.of(), names);
             }
         } finally {
             home.script(Map.of(), "shutdown.sh");
@@ -87,6 +75,7 @@ final class ConsoleTest {
 
     /** The steps in the browser order here when to kill and to start the node and its database. */
     @Test
+    @Tag("all")
     void outlivesItsNodeAndItsDatabase() throws Exception {
         requireBrowser();
         UnpackedDistribution home =
