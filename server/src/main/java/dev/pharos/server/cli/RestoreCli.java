@@ -18,11 +18,9 @@ import picocli.CommandLine.Parameters;
         description = {
             "Restore a backup into the data folder of a stopped node, or only check the file.",
             "A node that then starts on this folder forms a new cluster. If its settings name a"
-                    + " database, the start writes the configurations there. A database that"
-                    + " has others"
-                    + " needs --force or --keep-database; the versions that --force replaces"
-                    + " stay in"
-                    + " its history."
+                    + " database, the start writes the configurations there. A database that has"
+                    + " others needs --force or --keep-database; the versions that --force replaces"
+                    + " stay in its history."
         },
         footer = {
             "",
@@ -70,9 +68,8 @@ final class RestoreCli implements Callable<Integer> {
                                 keepsDatabase
                                         ? "the configurations in the database stay as they are"
                                         : "the next start replaces the configurations and accounts"
-                                                + " in the database by those of the backup;"
-                                                + " to leave"
-                                                + " them, repeat this command with"
+                                                + " in the database by those of the backup; to"
+                                                + " leave them, repeat this command with"
                                                 + " --keep-database");
             }
         }

@@ -230,9 +230,8 @@ public final class SettingKeys {
                     "nacos.remote.server.rpc.tls.compatibility",
                     true,
                     "Clients without TLS may use the gRPC port and the HTTP ports too. Switch it"
-                            + " off when all clients use TLS. With"
-                            + " server.ssl.client-auth=need, plain"
-                            + " HTTP is accepted only if true is set explicitly.");
+                            + " off when all clients use TLS. With server.ssl.client-auth=need,"
+                            + " plain HTTP is accepted only if true is set explicitly.");
     public static final SettingKey<String> GRPC_CERTIFICATE =
             TLS.text(
                     "nacos.remote.server.rpc.tls.certChainFile",
@@ -409,9 +408,9 @@ public final class SettingKeys {
                             true,
                             false),
                     "Networks that health checks and UDP pushes may be sent to. ! before a network"
-                            + " excludes it, and the smallest network that contains an"
-                            + " address decides."
-                            + " Instances elsewhere keep their health; clients elsewhere poll.");
+                            + " excludes it, and the smallest network that contains an address"
+                            + " decides. Instances elsewhere keep their health; clients elsewhere"
+                            + " poll.");
     public static final SettingKey<Integer> METADATA_MAX =
             SERVICES.integer(
                     "nacos.naming.service.metadata.length",

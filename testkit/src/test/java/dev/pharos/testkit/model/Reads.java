@@ -332,8 +332,7 @@ record Reads(Api api, Store store, Model model) {
                                 "SELECT tenant_id, data_id, content, md5, type, app_name, c_desc,"
                                         + " (SELECT GROUP_CONCAT(tag_name ORDER BY nid) FROM"
                                         + " config_tags_relation t WHERE t.id = c.id) FROM"
-                                        + " config_info"
-                                        + " c"))
+                                        + " config_info c"))
                 .as("table config_info")
                 .containsExactlyInAnyOrderElementsOf(rows);
         assertThat(

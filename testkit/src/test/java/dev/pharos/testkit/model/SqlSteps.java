@@ -94,8 +94,7 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
                 database.run(
                         "INSERT INTO config_tags_relation (id, tag_name, tag_type, data_id,"
                                 + " group_id, tenant_id) SELECT id, ?, '', data_id, group_id,"
-                                + " tenant_id"
-                                + " FROM config_info"
+                                + " tenant_id FROM config_info"
                                 + OF_KEY,
                         tag,
                         key.dataId(),
@@ -109,9 +108,8 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
         Version version = entry.version();
         database.run(
                 "INSERT IGNORE INTO his_config_info (id, data_id, group_id, tenant_id, app_name,"
-                        + " content, md5, op_type, src_user, gmt_modified) VALUES (0, ?, 'G',"
-                        + " ?, ?, ?,"
-                        + " ?, ?, ?, "
+                        + " content, md5, op_type, src_user, gmt_modified) VALUES (0, ?, 'G', ?, ?,"
+                        + " ?, ?, ?, ?, "
                         + Database.NOW_OF_URL
                         + ")",
                 entry.key().dataId(),

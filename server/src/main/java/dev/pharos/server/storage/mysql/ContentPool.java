@@ -43,7 +43,7 @@ final class ContentPool {
     /** Returns an equal configuration. Fails: {@link FullException}. */
     Configuration add(Configuration config) {
         ConfigContent known = served.get(config.content().md5());
-        if (config.content().equals(known)) {
+        if (known != null && known.equals(config.content())) {
             return new Configuration(
                     config.key(),
                     config.id(),

@@ -33,9 +33,8 @@ final class LostChangesReport {
                                 + " restored)"
                                 + names,
                         "the versions that it replaced are in the folder set-aside of the data"
-                                + " folder, as zip files to import; this finding ends after a"
-                                + " day, and"
-                                + " stays in the log"));
+                                + " folder, as zip files to import; this finding ends after a day,"
+                                + " and stays in the log"));
         runtime.after(SHOWN, runtime.tasks(), () -> findings.withdraw(NAME, lost.revisions()));
     }
 }
