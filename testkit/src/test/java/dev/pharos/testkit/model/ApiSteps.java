@@ -217,7 +217,13 @@ record ApiSteps(Api api, Model model, Choices choose) {
                 "OVERWRITE",
                 api.get(CONFIG + "/export").with("namespaceId", from).send().bytes());
         sources.forEach(
-                (key, version) -> store(new ConfigName(to, key.dataId()), version.by("importer")));
+                (key, version) -> {
+                    ConfigName target = new ConfigName(to, key.dataId());
+                    store(target, version.by("importer"));
+                    // An export states the application also if there is none.
+                    model.formal.computeIfPresent(
+                            target, (_, stored) -> stored.withApp(version.app()));
+                });
         return "export " + from + " and import it into " + to;
     }
 
@@ -265,7 +271,7 @@ record ApiSteps(Api api, Model model, Choices choose) {
             return "remove namespace";
         }
         Space space = new Space(choose.of("Dev", "开发"), choose.of("", "it's ours"), false);
-        api.request(old == null || old.isRemoved() ? "POST" : "PUT", NAMESPACE)
+        api.request(model.isListed(id) ? "PUT" : "POST", NAMESPACE)
                 .with("namespaceId", id)
                 .with("namespaceName", space.name())
                 .with("namespaceDesc", space.desc())

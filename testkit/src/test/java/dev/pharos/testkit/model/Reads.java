@@ -272,7 +272,7 @@ record Reads(Api api, Store store, Model model) {
                                 .filter(line -> line.contains(" config="))
                                 .sorted(byRelease))
                 .as("audit")
-                .containsExactlyInAnyOrderElementsOf(
+                .containsExactlyElementsOf(
                         entries().map(Reads::auditLine).sorted(byRelease).toList());
     }
 
