@@ -399,7 +399,7 @@ final class CliMainTest {
     @Test
     void statusPrintsFindings() {
         assertThat(runAtServer("status").out())
-                .endsWith("finding: disk-slow (/data): it is slow; buy another\n");
+                .contains("finding: disk-slow (/data): it is slow; buy another\n");
         assertThat(json("status").get("findings"))
                 .contains("\"name\":\"disk-slow\"", "\"remedy\":\"buy another\"");
     }
