@@ -10,7 +10,6 @@ import dev.pharos.core.access.AccessCommand.RemoveUser;
 import dev.pharos.core.access.AccessCommand.RevokePermission;
 import dev.pharos.core.access.AccessCommand.RevokeRole;
 import dev.pharos.core.access.AccessView;
-import dev.pharos.core.access.AuditEntry;
 import dev.pharos.core.access.Permission;
 import dev.pharos.core.access.User;
 import dev.pharos.core.model.AllowedCharacters;
@@ -343,12 +342,6 @@ public final class AccountService {
                         .flatMap(user -> view.permissions(user).stream())
                         .toList();
         return new Rights(caller.user(), access.isAdmin(caller), permissions);
-    }
-
-    /** Returns the audit trail, oldest entry first. */
-    public List<AuditEntry> audit(Caller caller) {
-        access.requireAdmin(caller, "the audit trail");
-        return view().audit().values();
     }
 
     private AccessView view() {
