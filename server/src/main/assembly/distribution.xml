@@ -36,6 +36,7 @@
             <includes>
                 <include>accounts.md</include>
                 <include>cluster.md</include>
+                <include>console.md</include>
                 <include>endpoints.md</include>
                 <include>migration.md</include>
                 <include>mysql.md</include>
