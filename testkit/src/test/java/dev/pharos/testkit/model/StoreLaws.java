@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,23 +27,29 @@ final class StoreLaws {
     private static final int SEEDS = 10;
     private static final int MANY = 2_000;
 
+    /** Seeds that once found a defect. */
+    private static final List<Long> ONCE_BROKEN = List.of(755L);
+
     @TempDir private Path folder;
 
     @Test
     void readsEqualTheModel() throws Exception {
-        each(0, SEEDS);
+        each(Stream.concat(LongStream.range(0, SEEDS).boxed(), ONCE_BROKEN.stream()));
     }
 
     @Test
     @Tag("all")
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void readsEqualTheModelWithManySeeds() throws Exception {
-        each(SEEDS, MANY);
+        each(LongStream.range(SEEDS, SEEDS + MANY).boxed());
     }
 
-    private void each(long from, int count) throws Exception {
-        long first = Long.getLong("seed", from);
-        long end = first + Long.getLong("seeds", Long.getLong("seed") == null ? count : 1);
+    private void each(Stream<Long> standard) throws Exception {
+        Long first = Long.getLong("seed");
+        Stream<Long> seeds =
+                first == null
+                        ? standard
+                        : LongStream.range(first, first + Long.getLong("seeds", 1)).boxed();
         int port = FreePorts.forNode();
         Map<Store, Database> databases = new EnumMap<>(Store.class);
         try (MariaDb server = MariaDb.start(folder.resolve("database"), Database.ZONE_OPTION)) {
@@ -50,7 +58,7 @@ final class StoreLaws {
                     databases.put(store, new Database(server, store));
                 }
             }
-            for (long seed = first; seed < end; seed++) {
+            for (long seed : seeds.toList()) {
                 Store store = STORES.get(Math.floorMod(seed, STORES.size()));
                 ModelRun run =
                         new ModelRun(
