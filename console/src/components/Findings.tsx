@@ -25,7 +25,7 @@ const unreachable = ({ nodes }: ClusterStatus, t: Translate): Finding[] =>
       remedy:
         2 * nodes.filter((one) => one.reachable).length <= nodes.length
           ? t(
-              'Start the missing nodes. If most nodes are gone for good, stop this one and begin a new cluster from its data with `pharos backup last.backup` and `pharos restore last.backup --force`, as docs/cluster.md describes.',
+              'Start the missing nodes. If most nodes are gone for good, stop this one and begin a new cluster from its data with `pharos backup last.backup` and `pharos restore last.backup --force --keep-database`, as docs/cluster.md describes.',
             )
           : t('Start the node, or take it out of the list of nodes if it is gone for good.'),
     }));

@@ -263,8 +263,8 @@ export const zh = {
   'Slow subscribers': '慢订阅者',
   'Some changes are refused now; the banner above says why.':
     '当前部分修改会被拒绝，原因见页面顶部。',
-  'Start the missing nodes. If most nodes are gone for good, stop this one and begin a new cluster from its data with `pharos backup last.backup` and `pharos restore last.backup --force`, as docs/cluster.md describes.':
-    '请启动缺失的节点。如果多数节点已永久丢失，请停止本节点，按 docs/cluster.md 的说明用 `pharos backup last.backup` 和 `pharos restore last.backup --force` 以其数据建立新集群。',
+  'Start the missing nodes. If most nodes are gone for good, stop this one and begin a new cluster from its data with `pharos backup last.backup` and `pharos restore last.backup --force --keep-database`, as docs/cluster.md describes.':
+    '请启动缺失的节点。如果多数节点已永久丢失，请停止本节点，按 docs/cluster.md 的说明用 `pharos backup last.backup` 和 `pharos restore last.backup --force --keep-database` 以其数据建立新集群。',
   'Start the node, or take it out of the list of nodes if it is gone for good.':
     '请启动该节点；如已永久下线，请将其从节点列表中移除。',
   Stop: '停止',

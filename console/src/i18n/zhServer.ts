@@ -142,7 +142,7 @@ const PHRASES: [RegExp, string][] = [
   ],
   [/its host name cannot be resolved/g, '无法解析主机名'],
   [/no answer within (\d+) ms/g, '$1 毫秒内没有响应'],
-  [/it does not answer|(connect(ion)? )?timed out/gi, '没有响应'],
+  [/it does not answer|(connect(ion)? )?timed out(?! after)/gi, '没有响应'],
   [/Socket fail to connect to (\S+)/g, '无法连接 $1'],
   [/^the database has not answered for (\d+) ms/, '数据库已 $1 毫秒没有响应'],
   [/^the database is not followed: /, '已停止跟随数据库：'],

@@ -21,6 +21,7 @@ import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.DatabaseControl;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -46,7 +47,10 @@ record ConsoleSources(
             PushMeter pushes) {
         WriteRefusals refusals() {
             return new WriteRefusals(
-                    log.refusal().get(), cluster.now().refusal(), log.accounts().isPresent());
+                    log.database().flatMap(DatabaseControl::refusal),
+                    log.refusal().get(),
+                    cluster.now().refusal(),
+                    log.database().isPresent());
         }
     }
 

@@ -18,7 +18,6 @@ import dev.pharos.server.storage.mysql.ChangeHints;
 import dev.pharos.server.storage.mysql.ConflictPolicy;
 import dev.pharos.server.storage.mysql.MysqlSettings;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -84,8 +83,6 @@ public record NodeComponents(
                 restore.get().complete();
             }
 
-            // Without this file, a later start with the database copies there what changes now.
-            Files.deleteIfExists(folder.configCopy());
             return this;
         }
         ComponentSettings settings = new ComponentSettings(loaded.settings());

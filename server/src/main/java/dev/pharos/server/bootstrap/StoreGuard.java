@@ -15,6 +15,7 @@ import dev.pharos.server.state.StateMachines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * Keeps a node from serving another store than the one with its configurations. An empty node
@@ -49,25 +50,54 @@ record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings findings) {
                                         + " stays there",
                                 "set SPRING_DATASOURCE_PLATFORM=mysql on each node to switch, or"
                                         + " EMBEDDED_STORAGE=embedded to stay (docs/mysql.md)"));
-                return loaded.with(new StoreChoice.DataFolder());
+                return loaded.with(new StoreChoice.DataFolder(true));
             }
-            case StoreChoice.Implied _ ->
+            case StoreChoice.Implied _, StoreChoice.Chosen _ ->
                     AtomicFile.write(folder.path(), DataFolder.STORE, DATABASE);
             case StoreChoice.Unusable unusable when !hadFolder -> throw refusal(unusable);
-            case StoreChoice.DataFolder _ -> Files.deleteIfExists(mark);
-            case StoreChoice.Chosen _ when marked.equals(FOLDER) ->
-                    AtomicFile.write(folder.path(), DataFolder.STORE, DATABASE);
-            case StoreChoice.Chosen _, StoreChoice.Unusable _ -> {}
+            case StoreChoice.DataFolder _ when unusable().isEmpty() -> leaveDatabase(folder);
+            case StoreChoice.DataFolder _, StoreChoice.Unusable _ -> {}
         }
         return loaded;
     }
 
     /** Returns parts that start beside an unusable store only if the folder has configurations. */
     NodeComponents guard(NodeComponents components) {
-        return loaded.store() instanceof StoreChoice.Unusable unusable
-                ? components.with(
-                        () -> new Guarded(components.storageFactory().open(), unusable, findings))
-                : components;
+        return unusable()
+                .map(
+                        unusable ->
+                                components.with(
+                                        () ->
+                                                new Guarded(
+                                                        components.storageFactory().open(),
+                                                        unusable,
+                                                        folder,
+                                                        findings)))
+                .orElse(components);
+    }
+
+    /** A database that the settings no longer name is as unusable as a misspelt one. */
+    private Optional<StoreChoice.Unusable> unusable() {
+        return switch (loaded.store()) {
+            case StoreChoice.Unusable unusable -> Optional.of(unusable);
+            case StoreChoice.DataFolder(boolean isAsked)
+                    when !isAsked && Files.exists(folder.configCopy()) ->
+                    Optional.of(
+                            new StoreChoice.Unusable(
+                                    "db.url.0",
+                                    "missing",
+                                    "the database that this node has last run with; or"
+                                            + " spring.sql.init.platform=derby, for the data"
+                                            + " folder"));
+            case StoreChoice.DataFolder _, StoreChoice.Chosen _, StoreChoice.Implied _ ->
+                    Optional.empty();
+        };
+    }
+
+    /** Without the copy, a later start with the database copies there what changes now. */
+    private static void leaveDatabase(DataFolder folder) throws IOException {
+        Files.deleteIfExists(folder.configCopy());
+        Files.deleteIfExists(folder.path().resolve(DataFolder.STORE));
     }
 
     private static IOException refusal(StoreChoice.Unusable unusable) {
@@ -77,7 +107,11 @@ record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings findings) {
                         + " configurations are gone");
     }
 
-    private record Guarded(DurableStorage storage, StoreChoice.Unusable unusable, Findings findings)
+    private record Guarded(
+            DurableStorage storage,
+            StoreChoice.Unusable unusable,
+            DataFolder folder,
+            Findings findings)
             implements DurableStorage {
         @Override
         public ConfigHistoryStore historyStore() {
@@ -92,14 +126,15 @@ record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings findings) {
                 log.commands().close();
                 throw refusal(unusable);
             }
+            leaveDatabase(folder);
             findings.report(
                     new Findings.Finding(
                             FINDING,
                             unusable.setting(),
                             unusable.message()
                                     + "; this node serves the configurations of its data folder",
-                            "correct the setting, or remove it: a node with an empty data folder"
-                                    + " does not start with it"));
+                            "correct the settings: a node with an empty data folder"
+                                    + " does not start with them"));
             return log;
         }
     }

@@ -24,8 +24,8 @@ final class DatabaseCli {
     @Command(
             name = "write-back",
             description =
-                    "Write this node's copy into the database. What only the database has stays;"
-                            + " versions that are replaced go into its history.")
+                    "Write this node's copy into the database. What only the database has, or"
+                            + " has in a newer version, stays.")
     int writeBack(@Mixin TargetNode target, @Mixin OutputFormat format) throws IOException {
         long changes =
                 decide(target, "write-back")

@@ -3,7 +3,6 @@ package dev.pharos.server.cli;
 import dev.pharos.server.bootstrap.folder.DataFolder;
 import dev.pharos.server.storage.mysql.RestorePolicy;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -58,19 +57,16 @@ final class RestoreCli implements Callable<Integer> {
             return 0;
         }
         try (DataFolder folder = DataFolder.open(data.path())) {
-            boolean hadDatabase = Files.exists(folder.configCopy());
+
             Optional<Path> aside = BackupRestorer.restoreTo(folder, file, force, policy());
             backupSummary.print(format, "restored into " + folder.path() + " from", file);
             aside.ifPresent(old -> format.err().println("the previous data is in " + old));
-            if (hadDatabase) {
+            if (policy() == RestorePolicy.REPLACE) {
                 format.err()
                         .println(
-                                keepsDatabase
-                                        ? "the configurations in the database stay as they are"
-                                        : "the next start replaces the configurations and accounts"
-                                                + " in the database by those of the backup; to"
-                                                + " leave them, repeat this command with"
-                                                + " --keep-database");
+                                "if this node has a database, the next start replaces its"
+                                        + " configurations and accounts by those of the backup; to"
+                                        + " leave them, repeat this command with --keep-database");
             }
         }
         return 0;

@@ -119,24 +119,20 @@ public final class HealthCheckScheduler {
     }
 
     private void reportNotAllowed() {
-        List<Subject> outside =
-                progresses.entrySet().stream()
-                        .filter(entry -> entry.getValue().notAllowed)
-                        .map(Map.Entry::getKey)
-                        .toList();
-        if (outside.isEmpty()) {
+        long outside = progresses.values().stream().filter(progress -> progress.notAllowed).count();
+        if (outside == 0) {
             findings.withdraw(NOT_CHECKED, ALLOWED_NETWORKS);
             return;
         }
-        Subject example = outside.getFirst();
+        // Findings need no login, so they name no instance.
         findings.report(
                 new Findings.Finding(
                         NOT_CHECKED,
                         ALLOWED_NETWORKS,
-                        ("persistent instances outside the allowed networks are not checked"
-                                        + " and keep their health: %d, such as %s of %s")
-                                .formatted(
-                                        outside.size(), example.address().ip(), example.service()),
+                        "persistent instances outside the allowed networks are not checked"
+                                + " and keep their health: "
+                                + outside
+                                + "; the console and the log name them",
                         "add their network to "
                                 + ALLOWED_NETWORKS
                                 + " on all nodes, or set the health checker of their cluster to"
@@ -201,6 +197,12 @@ public final class HealthCheckScheduler {
             Result result,
             long tookNanos,
             InstanceCluster cluster) {
+        if (result == Result.NOT_ALLOWED && !progress.notAllowed) {
+            LOG.info(
+                    "not checked, outside the allowed networks: service={} instance={}",
+                    subject.service(),
+                    subject.address());
+        }
         progress.notAllowed = result == Result.NOT_ALLOWED;
         HealthCheckState.IntervalBounds intervalBounds =
                 settings.intervals(cluster.checker().type());

@@ -1,10 +1,14 @@
 package dev.pharos.server.service;
 
+import dev.pharos.core.access.AccessCommand;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.Permission;
 import dev.pharos.core.access.User;
+import dev.pharos.core.config.Author;
+import dev.pharos.server.spi.Caller;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,6 +47,31 @@ sealed interface AccountItem {
                     };
             return value.isPresent() ? rank : -rank;
         }
+
+        /** Returns the command that makes this change in {@code accounts}. */
+        AccessCommand command(AccessView accounts, long nowMillis) {
+            Author author = AccessWriter.author(Caller.NODE);
+            boolean isRemoved = value.isEmpty();
+            return switch (item) {
+                case Login(String user) when isRemoved ->
+                        new AccessCommand.RemoveUser(user, author, nowMillis);
+                case Login(String user) ->
+                        accounts.users().get(user).isPresent()
+                                ? new AccessCommand.ChangePassword(
+                                        user, value.get(), author, nowMillis)
+                                : new AccessCommand.CreateUser(
+                                        user, value.get(), author, nowMillis);
+                case Membership(String user, String role) ->
+                        isRemoved
+                                ? new AccessCommand.RevokeRole(
+                                        role, Optional.of(user), author, nowMillis)
+                                : new AccessCommand.GrantRole(role, user, author, nowMillis);
+                case Right(var permission) ->
+                        isRemoved
+                                ? new AccessCommand.RevokePermission(permission, author, nowMillis)
+                                : new AccessCommand.GrantPermission(permission, author, nowMillis);
+            };
+        }
     }
 
     static Map<AccountItem, String> of(Collection<User> users, Collection<Permission> permissions) {
@@ -79,7 +108,7 @@ sealed interface AccountItem {
 
     /**
      * Compares both sides with what was common to them before. If both have changed the same item,
-     * the change of the cluster is valid.
+     * the change of the cluster is valid. No change needs a later one.
      */
     static List<Change> changes(
             Map<AccountItem, String> common,
@@ -98,6 +127,9 @@ sealed interface AccountItem {
                                 item, Optional.ofNullable(isOfTables ? there : here), isOfTables));
             }
         }
+        changes.sort(
+                Comparator.comparing((Change one) -> one.value().isEmpty())
+                        .thenComparingInt(Change::rank));
         return changes;
     }
 }

@@ -296,9 +296,19 @@ public final class AccountService {
                 new GrantPermission(permission, AccessWriter.author(caller), writer.millis()));
     }
 
-    /** Removes a permission; an absent one is no fault. */
+    /** Removes a permission in all its spellings; an absent one is no fault. */
     public CompletionStage<Void> revoke(Caller caller, Permission permission) {
         access.requireAdmin(caller, "permissions");
+        CompletionStage<Void> revoked = revokeAsWritten(caller, permission);
+        for (Permission other : permission.spellings()) {
+            if (!other.equals(permission) && view().permissions().get(other).isPresent()) {
+                revoked = revoked.thenCompose(_ -> revokeAsWritten(caller, other));
+            }
+        }
+        return revoked;
+    }
+
+    private CompletionStage<Void> revokeAsWritten(Caller caller, Permission permission) {
         return append(
                 caller,
                 new RevokePermission(permission, AccessWriter.author(caller), writer.millis()));

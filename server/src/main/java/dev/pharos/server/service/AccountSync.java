@@ -1,16 +1,8 @@
 package dev.pharos.server.service;
 
 import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessCommand.ChangePassword;
-import dev.pharos.core.access.AccessCommand.CreateUser;
-import dev.pharos.core.access.AccessCommand.GrantPermission;
-import dev.pharos.core.access.AccessCommand.GrantRole;
-import dev.pharos.core.access.AccessCommand.RemoveUser;
-import dev.pharos.core.access.AccessCommand.RevokePermission;
-import dev.pharos.core.access.AccessCommand.RevokeRole;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.User;
-import dev.pharos.core.config.Author;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.service.AccountItem.Change;
@@ -26,7 +18,6 @@ import dev.pharos.server.state.AccessStateMachine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -158,6 +149,9 @@ public final class AccountSync {
                         fault -> {
                             throw new FaultException(fault);
                         });
+        if (isFirst) { // a node that waits for its cluster must not keep a restore from the tables
+            cluster.barrier().get().toCompletableFuture().join();
+        }
         Optional<NacosAccounts.Exchange> opened = nacosAccounts.open();
         if (opened.isEmpty()) {
             return false;
@@ -232,12 +226,7 @@ public final class AccountSync {
         for (Map<AccountItem, String> side : List.of(common, here, there)) {
             side.keySet().removeIf(item -> isExcluded(item, excluded, found.hasPermissions()));
         }
-        List<Change> changes =
-                AccountItem.changes(common, here, there).stream()
-                        .sorted(
-                                Comparator.comparing((Change one) -> one.value().isEmpty())
-                                        .thenComparingInt(Change::rank))
-                        .toList();
+        List<Change> changes = AccountItem.changes(common, here, there);
         Map<AccountItem, String> next = new HashMap<>(here);
         next.entrySet().retainAll(there.entrySet());
         int made = 0;
@@ -376,23 +365,6 @@ public final class AccountSync {
     }
 
     private AccessCommand command(Change change) {
-        Author author = AccessWriter.author(Caller.NODE);
-        long now = runtime.millis();
-        boolean isRemoved = change.value().isEmpty();
-        return switch (change.item()) {
-            case Login(String user) when isRemoved -> new RemoveUser(user, author, now);
-            case Login(String user) ->
-                    view().users().get(user).isPresent()
-                            ? new ChangePassword(user, change.value().get(), author, now)
-                            : new CreateUser(user, change.value().get(), author, now);
-            case Membership(String user, String role) ->
-                    isRemoved
-                            ? new RevokeRole(role, Optional.of(user), author, now)
-                            : new GrantRole(role, user, author, now);
-            case Right(var permission) ->
-                    isRemoved
-                            ? new RevokePermission(permission, author, now)
-                            : new GrantPermission(permission, author, now);
-        };
+        return change.command(view(), runtime.millis());
     }
 }

@@ -3,6 +3,7 @@ package dev.pharos.server.service;
 import dev.pharos.core.config.ConfigCommand.Expected;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
@@ -10,6 +11,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.EncodedValue;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -66,9 +68,9 @@ public final class ConfigVersionService {
         return configs.catchUp()
                 .thenCompose(
                         _ -> {
-                            Optional<Configuration> current =
-                                    configs.find(caller, key)
-                                            .flatMap(view -> view.value().formal());
+                            Optional<ConfigView> view =
+                                    configs.find(caller, key).map(EncodedValue::value);
+                            Optional<Configuration> current = view.flatMap(ConfigView::formal);
                             ConfigContent content =
                                     current.map(Configuration::content)
                                             .orElseGet(() -> ConfigContent.of("", "", ""));
@@ -77,8 +79,6 @@ public final class ConfigVersionService {
                                             .or(() -> former.map(HistoryRow.Body::metadata))
                                             .orElse(ConfigMetadata.NONE);
                             String text = edit.text().orElse(content.text());
-                            ConfigContent encrypted =
-                                    former.map(HistoryRow.Body::content).orElse(content);
                             Expected read =
                                     current.isEmpty()
                                             ? Expected.NOTHING
@@ -89,14 +89,26 @@ public final class ConfigVersionService {
                                             key,
                                             text,
                                             edit.type().orElse(content.type()),
-                                            text.equals(encrypted.text())
-                                                    ? encrypted.encryptedKey()
-                                                    : "",
+                                            dataKey(text, former, view),
                                             edited(metadata, edit),
                                             Optional.empty(),
                                             Optional.of(expected.orElse(read)),
                                             ""));
                         });
+    }
+
+    /** Returns the key of an encrypted text: that of the version which has this text. */
+    private static String dataKey(
+            String text, Optional<HistoryRow.Body> former, Optional<ConfigView> view) {
+        List<ConfigContent> versions = new ArrayList<>();
+        former.ifPresent(body -> versions.add(body.content()));
+        view.flatMap(ConfigView::formal).ifPresent(formal -> versions.add(formal.content()));
+        view.ifPresent(one -> one.grays().forEach(gray -> versions.add(gray.content())));
+        return versions.stream()
+                .filter(version -> version.text().equals(text))
+                .findFirst()
+                .map(ConfigContent::encryptedKey)
+                .orElse("");
     }
 
     /** A publish without application or tags keeps them, so only an empty value clears them. */

@@ -42,7 +42,7 @@ final class DefaultPasswords {
 
     /** Returns whether anybody could log in as this administrator. */
     boolean isOpen(User user) {
-        return (user.isAdmin() || user.name().equals(User.FIRST_ADMIN))
+        return user.isAdmin()
                 && hashes.computeIfAbsent(
                         user.passwordHash(),
                         _ -> logins.isSame(WELL_KNOWN, user).toCompletableFuture().join());

@@ -138,7 +138,7 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                     "mysql, for MySQL and MariaDB; or derby, for the data folder");
         }
         return named.isPresent() || List.of("true", "embedded").contains(values.of(EMBEDDED))
-                ? new StoreChoice.DataFolder()
+                ? new StoreChoice.DataFolder(true)
                 : withoutPlatform(values, image, isStandalone, notes);
     }
 
@@ -177,7 +177,7 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                             + PLATFORM.getFirst()
                             + "=mysql is set");
         }
-        return new StoreChoice.DataFolder();
+        return new StoreChoice.DataFolder(false);
     }
 
     private static DatabaseSettings of(Values values, ImageDatabase image, List<String> notes)

@@ -13,8 +13,12 @@ public sealed interface StoreChoice {
         };
     }
 
-    /** They name no database, or ask for the data folder. */
-    record DataFolder() implements StoreChoice {}
+    /**
+     * They name no database.
+     *
+     * @param isAsked whether they ask for the data folder
+     */
+    record DataFolder(boolean isAsked) implements StoreChoice {}
 
     /** They choose a database. */
     record Chosen(DatabaseSettings settings) implements StoreChoice {}

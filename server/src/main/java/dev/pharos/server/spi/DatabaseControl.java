@@ -1,5 +1,8 @@
 package dev.pharos.server.spi;
 
+import dev.pharos.core.model.Fault;
+import java.util.Optional;
+
 /**
  * Decisions of an operator about a database that has lost configurations which the nodes still
  * serve. One call settles the matter for all nodes.
@@ -8,6 +11,9 @@ package dev.pharos.server.spi;
  * has changed then. Thread: any; blocks.
  */
 public interface DatabaseControl {
+    /** Returns why the database takes no writes now, if so. Never blocks. */
+    Optional<Fault> refusal();
+
     /** Writes what this node serves into the database, and returns the number of changes. */
     int writeBack();
 

@@ -113,7 +113,11 @@ final class HealthCheckSchedulerTest {
         assertThat(results).isEmpty();
         assertThat(findings.now())
                 .singleElement()
-                .satisfies(finding -> assertThat(finding.cause()).contains("10.0.0.1", "orders"));
+                .satisfies(
+                        finding ->
+                                assertThat(finding.cause())
+                                        .contains("health: 1;")
+                                        .doesNotContain("orders"));
 
         state.apply(
                 new UpdateCluster(ORDERS, cluster(InstanceCluster.HealthChecker.NONE, 80, true)));

@@ -165,7 +165,7 @@ final class DatabaseSettingsTest {
             })
     void staysInTheDataFolder(String variables) throws SettingException {
         assertThat(ofVariables(variables.split(" ", -1)).store())
-                .isEqualTo(new StoreChoice.DataFolder());
+                .isInstanceOf(StoreChoice.DataFolder.class);
     }
 
     @ParameterizedTest

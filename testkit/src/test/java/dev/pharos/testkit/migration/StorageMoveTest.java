@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.server.files.FileUtils;
 import dev.pharos.testkit.cluster.CliProcess;
 import dev.pharos.testkit.cluster.Curl;
+import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.mysql.MariaDb;
 import dev.pharos.testkit.mysql.NacosDatabase;
@@ -17,6 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -172,7 +174,9 @@ final class StorageMoveTest {
                             "`pharos restore '" + backup + "' --data " + data + " --force`");
 
             succeed("restore", backup, "--data", data.toString(), "--force", "--keep-database");
+            server.readOnly(true);
             node.restart();
+            server.readOnly(false);
             assertThat(read(node, "edited")).isEqualTo("bad");
             node.stop();
 
@@ -199,6 +203,46 @@ final class StorageMoveTest {
             node.kill();
             node.restart();
             assertThat(read(node, "edited")).as("the restore is not repeated").isEqualTo("after");
+        }
+    }
+
+    @Test
+    @Tag("all")
+    void restoresAClusterWhoseNodesStartTogether() throws IOException {
+        String backup = folder.resolve("cluster.backup").toString();
+        try (NodeCluster cluster =
+                NodeCluster.start(
+                        folder.resolve("cluster"), 3, NacosDatabase.clusterFlags(server))) {
+            NodeProcess first = cluster.nodes().getFirst();
+            String data = first.folder().resolve("data").toString();
+            String users = "SELECT username FROM users";
+            await().until(() -> !server.rows("nacos", users).isEmpty());
+            try (Curl curl = new Curl(first.address())) {
+                publish(curl, "a", "good");
+                succeed("backup", backup, "--data", data);
+                publish(curl, "a", "bad");
+            }
+            succeed("user", "add", "later", "--admin", "--data", data);
+            await().until(() -> server.rows("nacos", users).size() == 2);
+            cluster.nodes().forEach(NodeProcess::stop);
+
+            succeed("restore", backup, "--data", data, "--force");
+            for (NodeProcess other : cluster.nodes().subList(1, 3)) {
+                FileUtils.delete(other.folder().resolve("data"));
+                other.restart();
+            }
+            first.restart();
+            cluster.awaitLeader();
+            for (NodeProcess node : cluster.nodes()) {
+                await().until(() -> read(node, "a").equals("good"));
+                String own = node.folder().resolve("data").toString();
+                await().untilAsserted(
+                                () ->
+                                        assertThat(succeed("user", "list", "--data", own))
+                                                .contains("nacos")
+                                                .doesNotContain("later"));
+            }
+            assertThat(server.rows("nacos", users)).containsExactly(List.of("nacos"));
         }
     }
 

@@ -67,6 +67,11 @@ final class DatabaseAwayTest {
         }
 
         @Override
+        public void forgetCommonAccounts() {
+            throw new AssertionError("the database has changed");
+        }
+
+        @Override
         public String commandOptions() {
             return "";
         }

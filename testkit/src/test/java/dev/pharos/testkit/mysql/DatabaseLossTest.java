@@ -132,6 +132,17 @@ final class DatabaseLossTest {
                 "namespaceName",
                 "Dev");
         publish(first, "b", "last");
+        assertThat(
+                        CliProcess.types(
+                                        "user",
+                                        "add",
+                                        "ann",
+                                        "--data",
+                                        first.folder().resolve("data").toString())
+                                .status())
+                .isZero();
+        String ann = "SELECT 1 FROM users WHERE username = 'ann'";
+        await().atMost(SOON).until(() -> !server.rows("nacos", ann).isEmpty());
         awaitContent(second, "b", "last");
         String columns =
                 "SELECT data_id, content, type, c_desc, gmt_create, gmt_modified FROM config_info"
@@ -140,6 +151,11 @@ final class DatabaseLossTest {
         second.stop();
 
         NacosDatabase.create(server);
+        // As the schema of a Nacos before 2.4 does; the accounts are no less lost for that.
+        server.run(
+                "nacos",
+                "INSERT INTO users VALUES ('root', 'x', 1); INSERT INTO roles VALUES ('root',"
+                        + " 'ROLE_ADMIN')");
         second.restart();
         for (NodeProcess node : List.of(first, second)) {
             await().atMost(SOON).until(() -> health(node).contains("database-replaced"));
@@ -164,6 +180,7 @@ final class DatabaseLossTest {
                                         + " FROM config_info_gray UNION SELECT tenant_id FROM"
                                         + " tenant_info"))
                 .containsExactly(List.of("shop"), List.of("gray"), List.of("dev"));
+        await().atMost(SOON).until(() -> !server.rows("nacos", ann).isEmpty());
         publish(second, "b", "goes on");
         awaitContent(first, "b", "goes on");
         assertThat(health(first) + health(second)).doesNotContain("database-replaced");
@@ -180,6 +197,7 @@ final class DatabaseLossTest {
             publish(fresh, "c", "goes on");
         }
         assertThat(read(second, "a").statusCode()).isEqualTo(404);
+        assertThat(health(first)).contains("changes-lost", "versions of 2 configurations");
         assertThat(SetAside.contents(first))
                 .containsExactly(
                         entry("g/a", "only copy"),
@@ -189,22 +207,28 @@ final class DatabaseLossTest {
 
     @Test
     void holdsTheRemovalOfManyRows() {
-        for (int i = 0; i < 11; i++) {
+        for (int i = 0; i < 12; i++) {
             publish(first, "c" + i, "content", "config_tags", "c" + i);
         }
-        awaitContent(second, "c10", "content");
+        awaitContent(second, "c11", "content");
         server.run("nacos", "TRUNCATE config_info");
         for (NodeProcess node : List.of(first, second)) {
             await().atMost(SOON).until(() -> health(node).contains("removals-held"));
             assertThat(read(node, "c3").body()).isEqualTo("content");
         }
 
+        server.run(
+                "nacos",
+                "INSERT INTO config_info (data_id, group_id, content, gmt_modified) VALUES"
+                        + " ('c5', 'g', 'fixed meanwhile', NOW() + INTERVAL 1 SECOND)");
         runAsPrinted(second, "write-back");
+        assertThat(read(second, "c5").body()).isEqualTo("fixed meanwhile");
         assertThat(
                         server.rows(
                                 "nacos",
                                 "SELECT c.data_id = t.tag_name FROM config_info c JOIN"
-                                        + " config_tags_relation t USING (id)"))
+                                        + " config_tags_relation t USING (id) WHERE c.data_id"
+                                        + " <> 'c5'"))
                 .hasSize(11)
                 .containsOnly(List.of("1"));
         publish(first, "c0", "goes on");

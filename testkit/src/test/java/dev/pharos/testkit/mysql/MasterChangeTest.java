@@ -137,7 +137,7 @@ final class MasterChangeTest {
             Finding finding = node.findings().now().getFirst();
             assertThat(finding.name()).isEqualTo("changes-lost");
             assertThat(finding.place()).isEqualTo("revisions 2 to 3");
-            assertThat(finding.cause()).contains("/g/a", "/g/b");
+            assertThat(finding.cause()).doesNotContain("/g/a", "/g/b");
             await().atMost(SOON).until(() -> node.log().refusal().isEmpty());
             publish(node, "a", "three");
         }

@@ -74,6 +74,8 @@ final class StoreChoiceTest {
             assertThatThrownBy(
                             () -> restart(node, variables() + "spring.datasource.platform=msyql"))
                     .hasMessageContaining("spring.datasource.platform: msyql (expected: mysql");
+            assertThatThrownBy(() -> restart(node, ""))
+                    .hasMessageContaining("the database that this node has last run with");
             restart(node, variables());
             String data = node.folder().resolve("data").toString();
             String backup = folder.resolve("backup").toString();

@@ -264,9 +264,7 @@ public final class ConsoleApi {
     private String importArchive(HttpCall call, Caller caller, Target target, ImportStream stream) {
         HttpResponse response;
         try {
-            response =
-                    ConfigTransfers.response(
-                            services.transfers().importArchive(call, caller, target, stream));
+            response = services.transfers().importArchive(call, caller, target, stream).response();
         } catch (FaultException e) {
             response = ERRORS.response(call, e);
         } catch (RuntimeException e) {

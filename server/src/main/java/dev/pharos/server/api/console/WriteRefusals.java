@@ -10,11 +10,16 @@ import java.util.stream.Stream;
 /**
  * Reasons why this node refuses durable writes now.
  *
+ * @param database reason of the database
  * @param storage reason of the database, or else of the log in the data folder
  * @param cluster reason of the cluster
  * @param hasDatabase whether configurations are in a database, and so need no majority
  */
-public record WriteRefusals(Optional<Fault> storage, Optional<Fault> cluster, boolean hasDatabase) {
+public record WriteRefusals(
+        Optional<Fault> database,
+        Optional<Fault> storage,
+        Optional<Fault> cluster,
+        boolean hasDatabase) {
     /** Writes each reason with the changes that it refuses. */
     void write(JsonWriter json) {
         Results.items(
@@ -37,11 +42,9 @@ public record WriteRefusals(Optional<Fault> storage, Optional<Fault> cluster, bo
     private record Refusal(String changes, Fault fault) {}
 
     private List<Refusal> all() {
-        Optional<Fault> ofDatabase =
-                storage.filter(fault -> hasDatabase && fault.message().contains("database"));
-        Optional<Fault> ofLog = ofDatabase.isPresent() ? cluster : storage.or(() -> cluster);
+        Optional<Fault> ofLog = database.isPresent() ? cluster : storage.or(() -> cluster);
         return Stream.concat(
-                        ofDatabase.map(fault -> new Refusal("configs", fault)).stream(),
+                        database.map(fault -> new Refusal("configs", fault)).stream(),
                         ofLog
                                 .map(fault -> new Refusal(hasDatabase ? "others" : "all", fault))
                                 .stream())

@@ -208,9 +208,4 @@ public final class ConfigTransfers {
                         remarks,
                         leftOut);
     }
-
-    /** Returns the answer of the API v3. */
-    public static HttpResponse response(TransferOutcome outcome) {
-        return outcome.response();
-    }
 }

@@ -70,7 +70,7 @@ public final class TransferOutcome {
      * Returns the answer of the API v3. A refusal has status 200 too. Source: golden
      * 52-admin-config-v3/import-*, clone-*.
      */
-    HttpResponse response() {
+    public HttpResponse response() {
         ResultCode code = refusal.map(TransferOutcome::code).orElse(ResultCode.SUCCESS);
         String message = refusal.isPresent() ? code.message() : message(code.message());
         return Results.of(200, code, message, json -> json.object("data", this::writeMembers));

@@ -79,18 +79,18 @@ final class TransferRoutes {
         RequestFields fields = new RequestFields(call);
         Target target = target(fields, fields.namespace());
         return completedStage(
-                ConfigTransfers.response(
-                        transfers.importArchive(
-                                call, fields.caller(), target, Progress.UNOBSERVED)));
+                transfers
+                        .importArchive(call, fields.caller(), target, Progress.UNOBSERVED)
+                        .response());
     }
 
     private CompletionStage<HttpResponse> clone(HttpCall call, String namespace, CloneNames names) {
         RequestFields fields = new RequestFields(call);
         Target target = target(fields, Namespace.of(fields.required(namespace)));
         return completedStage(
-                ConfigTransfers.response(
-                        transfers.clone(
-                                ConfigTransfers.selected(call, names), fields.caller(), target)));
+                transfers
+                        .clone(ConfigTransfers.selected(call, names), fields.caller(), target)
+                        .response());
     }
 
     private static Target target(RequestFields fields, Namespace namespace) {

@@ -11,6 +11,7 @@ import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.codec.StateSnapshotCodec;
 import dev.pharos.server.files.AtomicFile;
+import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.spi.Snapshottable.StateSnapshot;
 import dev.pharos.server.storage.mysql.LocalCopy;
 import java.io.IOException;
@@ -21,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** File with a copy of the configurations, in the format of snapshots, and the files beside it. */
-record ConfigCopyFile(Path path) implements LocalCopy {
+record ConfigCopyFile(Path path, Path commonAccounts) implements LocalCopy {
     private static final ChecksummedFile.Kind KIND =
             new ChecksummedFile.Kind("copy of configurations", 0x504841524f534346L, 1); // PHAROSCF
     private static final String DATABASE_ID = "database-id";
@@ -63,6 +64,12 @@ record ConfigCopyFile(Path path) implements LocalCopy {
     @Override
     public Path setAside(List<ConfigView> views) throws IOException {
         return new SetAsideFolder(folder().resolve("set-aside")).add(views, Instant.now());
+    }
+
+    @Override
+    public void forgetCommonAccounts() throws IOException {
+        Files.deleteIfExists(commonAccounts);
+        FileUtils.sync(folder());
     }
 
     @Override

@@ -1,8 +1,5 @@
 package dev.pharos.server.bootstrap.storage;
 
-import dev.pharos.core.access.AccessView;
-import dev.pharos.core.access.Permission;
-import dev.pharos.core.access.User;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
@@ -15,7 +12,6 @@ import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NacosAccounts;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.Snapshottable.StateSnapshot;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.StateMachines;
 import dev.pharos.server.state.StateSettings;
@@ -24,7 +20,6 @@ import dev.pharos.server.storage.mysql.ConflictPolicy;
 import dev.pharos.server.storage.mysql.MysqlHistoryStore;
 import dev.pharos.server.storage.mysql.MysqlLog;
 import dev.pharos.server.storage.mysql.MysqlSettings;
-import dev.pharos.server.storage.mysql.RestorePolicy;
 import dev.pharos.server.storage.mysql.RoutingCommandLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -119,27 +114,32 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
                         disk.historyStore());
         StateMachines ofFolder = new StateMachines(state.naming(), configsOfFolder, state.access());
         ofFolder.announceChanges(false);
-        DurableLog services;
-        try {
-            services = disk.start(runtime, ofFolder, meter);
-        } catch (IOException e) {
-            configs.close();
-            throw e;
-        }
         NacosAccounts accounts = configs.accounts(new CommonAccountsFile(options.commonAccounts()));
+        Optional<DurableLog> started = Optional.empty();
         try {
-            configs.awaitState();
-            StateSnapshot folder = ofFolder.snapshot().toCompletableFuture().join();
             if (options.restore().isPresent()) {
-                restore(configs, accounts, folder, options.restore().get());
+                configs.awaitState();
+                try (DatabaseRestore restore =
+                        new DatabaseRestore(options.restore().get(), configs, accounts)) {
+                    started = Optional.of(disk.start(runtime, ofFolder, meter));
+                    restore.write(
+                            ofFolder.snapshot().toCompletableFuture().join(),
+                            disk.historyStore()::load);
+                }
             } else {
-                configs.takeOver(folder.configs(), disk.historyStore()::load, options.policy());
+                started = Optional.of(disk.start(runtime, ofFolder, meter));
+                configs.awaitState();
+                configs.takeOver(
+                        configsOfFolder.snapshot().toCompletableFuture().join(),
+                        disk.historyStore()::load,
+                        options.policy());
             }
         } catch (IOException e) {
             configs.close();
-            services.commands().close();
+            started.ifPresent(log -> log.commands().close());
             throw e;
         }
+        DurableLog services = started.orElseThrow();
         state.configs().setCatchUpStatus(configs);
         RoutingCommandLog all = new RoutingCommandLog(services.commands(), configs);
         return new DurableLog(
@@ -154,47 +154,6 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
                 Optional.of(configs.recovery()));
     }
 
-    private void restore(
-            MysqlLog configs, NacosAccounts accounts, StateSnapshot backup, PendingRestore restore)
-            throws IOException {
-        configs.recovery()
-                .restore(
-                        backup.configs(),
-                        disk.historyStore()::load,
-                        restore.policy(),
-                        restore.remedy());
-        if (restore.policy() == RestorePolicy.REPLACE && !backup.access().users().isEmpty()) {
-            overrideAccounts(accounts);
-        }
-        restore.complete();
-        configs.keepCopy();
-    }
-
-    /**
-     * With the tables as the last common state, all differences count as changes of this cluster.
-     */
-    private static void overrideAccounts(NacosAccounts accounts) throws IOException {
-        try (NacosAccounts.Exchange tables =
-                accounts.open()
-                        .orElseThrow(
-                                () ->
-                                        new IOException(
-                                                "another node uses the accounts in the database"
-                                                        + " (expected: all nodes are stopped for a"
-                                                        + " restore)"))) {
-            AccessView common = AccessView.EMPTY;
-            for (NacosAccounts.Accounts found : tables.read().stream().toList()) {
-                for (User user : found.users()) {
-                    common = common.with(user);
-                }
-                for (Permission permission : found.permissions()) {
-                    common = common.with(permission);
-                }
-            }
-            accounts.rememberCommon(common);
-        }
-    }
-
     private MysqlLog open(NodeRuntime runtime, StateMachines state) {
         MysqlLog configs =
                 MysqlLog.open(
@@ -204,7 +163,9 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
                                 state,
                                 state.configs(),
                                 new ChangeLogCodec(),
-                                Optional.of(new ConfigCopyFile(options.configCopy())),
+                                Optional.of(
+                                        new ConfigCopyFile(
+                                                options.configCopy(), options.commonAccounts())),
                                 options.findings()));
         options.hints().ifPresent(configs::exchange);
         return configs;

@@ -231,12 +231,16 @@ final class ChangeApplier {
             throw new ReloadRefusedException(
                     String.valueOf(e.getMessage()), "start this node with a larger heap (JVM_XMX)");
         }
+        boolean isDecided = identity.succeeds(guard.knownId());
         Optional<AppliedChanges.Lost> lost =
-                guard.isKnown(identity.id()) && !identity.succeeds(guard.knownId())
+                guard.isKnown(identity.id()) && !isDecided
                         ? lost(session, served)
                         : Optional.empty();
-        guard.admit(served, state, identity, lost.isPresent());
+        int dropped = guard.admit(served, state, identity, lost.isPresent());
         lost.ifPresent(lostChanges::report);
+        if (isDecided && dropped > 0) {
+            lostChanges.reportDropped(served.counters().revision(), dropped);
+        }
         dependencies.replica().restore(state).toCompletableFuture().join();
         LOG.info(
                 "all configurations were read from the database: revision={} configurations={}",

@@ -48,6 +48,11 @@ public final class DatabaseRecovery implements DatabaseControl {
     }
 
     @Override
+    public Optional<Fault> refusal() {
+        return log.refusal();
+    }
+
+    @Override
     public int writeBack() {
         int count =
                 decide(
@@ -106,13 +111,13 @@ public final class DatabaseRecovery implements DatabaseControl {
     }
 
     /**
-     * Gives the database the configurations of a backup. Returns the number of changes.
+     * Gives the database the configurations of a backup.
      *
      * @param bodies returns the body of a history row in the backup
      * @param remedy for a refusal by {@link RestorePolicy#STOP}
      * @throws IOException with one line that says what an operator must do
      */
-    public synchronized int restore(
+    public synchronized void restore(
             ConfigState.Snapshot backup,
             LongFunction<Optional<HistoryRow.Body>> bodies,
             RestorePolicy policy,
@@ -120,9 +125,7 @@ public final class DatabaseRecovery implements DatabaseControl {
             throws IOException {
         try (Session session = openWritable()) {
             changes.rememberTakeOver(session);
-            if (policy == RestorePolicy.KEEP) {
-                return 0;
-            }
+
             TableRewriter rewriter = new TableRewriter(session, changes);
             StateDifference difference = rewriter.compare(backup, true);
             boolean isEmpty =
@@ -130,7 +133,7 @@ public final class DatabaseRecovery implements DatabaseControl {
                             && difference.present().namespaces().isEmpty();
             int differing = difference.ofConfigs().size() + difference.ofNamespaces().size();
             if (differing == 0 && !isEmpty) {
-                return 0;
+                return;
             }
             if (policy == RestorePolicy.STOP && !isEmpty) {
                 throw new IOException(
@@ -149,7 +152,6 @@ public final class DatabaseRecovery implements DatabaseControl {
                             + " they replace in its history: changes={}",
                     count);
             awaitFollowed();
-            return count;
         } catch (SQLException e) {
             throw new IOException(
                     "the restored backup must be written into the database first, and "
@@ -157,6 +159,17 @@ public final class DatabaseRecovery implements DatabaseControl {
                             + " refuses: "
                             + SqlFailures.message(e),
                     e);
+        }
+    }
+
+    /** Leaves the database as it is after a restore. Returns whether it could be told so. */
+    public synchronized boolean keep() {
+        try (Session session = openWritable()) {
+            changes.rememberTakeOver(
+                    session); // so that nodes which join copy nothing of the backup
+            return true;
+        } catch (SQLException _) { // the log says why the database is away
+            return false;
         }
     }
 

@@ -28,6 +28,9 @@ final class ExternalChangeScanner implements AutoCloseable {
     /** Time after which a removal is confirmed: a dump empties tables for a moment. */
     private static final Duration CONFIRMATION = Duration.ofSeconds(5);
 
+    /** Scans in a row that may disagree, as they do while somebody keeps deleting rows. */
+    private static final int UNCONFIRMED_MAX = 3;
+
     /** Interval of scans that compare contents. */
     private static final Duration CONTENT_INTERVAL = Duration.ofMinutes(30);
 
@@ -47,6 +50,7 @@ final class ExternalChangeScanner implements AutoCloseable {
     /** What the last scan did not find in the tables. */
     private Set<TableComparison.Item> missing = Set.of();
 
+    private int unconfirmedScans;
     private long contentNanos;
     private boolean hasComparedContent;
     private volatile boolean closed;
@@ -133,11 +137,12 @@ final class ExternalChangeScanner implements AutoCloseable {
         }
         TableComparison.Differences differences = tables.with(state, changedSince.get());
         now.rollback();
-        boolean isConfirmed = !missing.isEmpty() && differences.missing().containsAll(missing);
+        boolean isConfirmed = differences.missing().equals(missing);
         missing = differences.missing();
-        if (!isConfirmed && !missing.isEmpty()) {
+        if (!isConfirmed && !missing.isEmpty() && ++unconfirmedScans <= UNCONFIRMED_MAX) {
             return;
         }
+        unconfirmedScans = 0;
         if (differences.hasChanges() || !missing.isEmpty()) {
             LOG.info("others have changed the tables: all configurations are read again");
             changes.skip(now);

@@ -30,6 +30,9 @@ public interface LocalCopy {
     /** Keeps versions that the database no longer has, and returns where. Durable on return. */
     Path setAside(List<ConfigView> views) throws IOException;
 
+    /** Forgets which accounts were equal in the database, so that none counts as removed there. */
+    void forgetCommonAccounts() throws IOException;
+
     /** Returns the options that direct a {@code pharos} command to this node, after a blank. */
     String commandOptions();
 }

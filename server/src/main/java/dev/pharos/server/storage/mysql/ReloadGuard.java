@@ -56,12 +56,13 @@ final class ReloadGuard {
     }
 
     /**
-     * Allows the node to serve {@code tables}, or fails.
+     * Allows the node to serve {@code tables}, or fails. Returns the number of configurations of
+     * which it has set versions aside.
      *
      * @param hasGoneBack whether the database has lost changes of its log, which explains some
      *     removals
      */
-    void admit(
+    int admit(
             ConfigState.Snapshot served,
             ConfigState.Snapshot tables,
             DatabaseIdentity identity,
@@ -82,7 +83,11 @@ final class ReloadGuard {
             }
         }
         setAside(replaced.views());
+        if (!isKnown(identity.id()) || identity.succeeds(knownId)) {
+            forgetCommonAccounts();
+        }
         knownId = identity.id();
+        return replaced.views().size();
     }
 
     /** Refuses a database that is not the one that {@code served} is from. */
@@ -105,9 +110,7 @@ final class ReloadGuard {
     private ReloadRefusedException hold(String name, String cause, ConfigState.Snapshot served) {
         String options = copy.map(LocalCopy::commandOptions).orElse("");
         String remedy =
-                ("if a dump is being loaded, wait for its end; otherwise `pharos database"
-                                + " write-back%s` writes this node's copy into the database, and"
-                                + " `pharos database accept-loss%s` serves what the database has")
+                ("if a dump is being loaded, wait for its end; otherwise `pharos database write-back%s` writes this node's copy into the database (choose the node with the highest revision), and `pharos database accept-loss%s` serves what the database has")
                         .formatted(options, options);
         isHolding = true;
         findings.withdraw(name.equals(REPLACED) ? REMOVALS_HELD : REPLACED, PLACE);
@@ -139,6 +142,19 @@ final class ReloadGuard {
             throw new ReloadRefusedException(
                     "it lacks versions that this node serves, and they cannot be set aside: " + e,
                     "make room in the data folder of this node");
+        }
+    }
+
+    /** The accounts that another database lacks are written there, not removed here. */
+    private void forgetCommonAccounts() throws ReloadRefusedException {
+        try {
+            if (copy.isPresent()) {
+                copy.get().forgetCommonAccounts();
+            }
+        } catch (IOException e) {
+            throw new ReloadRefusedException(
+                    "it is another one, and this node cannot note that: " + e,
+                    "make the data folder of this node writable");
         }
     }
 }

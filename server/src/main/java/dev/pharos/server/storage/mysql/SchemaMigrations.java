@@ -48,6 +48,7 @@ final class SchemaMigrations {
         if (script(session, columns) >= SCRIPTS.size()) {
             return;
         }
+        ChangeLog.requireWritable(session);
         long locked =
                 session.query("SELECT GET_LOCK(?, ?)", row -> row.number(1), LOCK, LOCK_SECONDS)
                         .getFirst();

@@ -20,9 +20,9 @@ import java.util.TreeMap;
 /**
  * The commands that turn the state of the tables into another one.
  *
- * @param removes whether what only the tables have is removed
+ * @param isExact whether what only the tables have is removed, and newer versions are replaced
  */
-record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted, boolean removes) {
+record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted, boolean isExact) {
     /** Author of removals, which the wanted state knows nothing about. */
     private static final Author RESTORE = new Author("pharos restore", "");
 
@@ -46,7 +46,9 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
     private void add(List<ConfigCommand> commands, ConfigView there, ConfigView view) {
         if (view.formal().isPresent()) {
             Configuration formal = view.formal().get();
-            if (there.formal().filter(one -> isSame(one, formal)).isEmpty()) {
+            if (there.formal()
+                    .filter(one -> isSame(one, formal) || stays(one.modified(), formal.modified()))
+                    .isEmpty()) {
                 commands.add(
                         new ConfigCommand.Publish(
                                 view.key(),
@@ -57,20 +59,26 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
                                 formal.modified().author(),
                                 0));
             }
-        } else if (removes && there.formal().isPresent()) {
+        } else if (isExact && there.formal().isPresent()) {
             commands.add(new ConfigCommand.Remove(view.key(), RESTORE, 0));
         }
         for (GrayRelease gray : view.grays()) {
-            if (there.gray(gray.rule().name()).filter(one -> isSame(one, gray)).isEmpty()) {
+            if (there.gray(gray.rule().name())
+                    .filter(one -> isSame(one, gray) || stays(one.modified(), gray.modified()))
+                    .isEmpty()) {
                 commands.add(DataFolderConfigs.publish(view.key(), gray, Optional.empty()));
             }
         }
         for (GrayRelease gray : there.grays()) {
-            if (removes && view.gray(gray.rule().name()).isEmpty()) {
+            if (isExact && view.gray(gray.rule().name()).isEmpty()) {
                 commands.add(
                         new ConfigCommand.RemoveGray(view.key(), gray.rule().name(), RESTORE, 0));
             }
         }
+    }
+
+    private boolean stays(Configuration.AuditStamp there, Configuration.AuditStamp wanted) {
+        return !isExact && there.atMillis() > wanted.atMillis();
     }
 
     private static boolean isSame(Configuration one, Configuration other) {
@@ -124,14 +132,14 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
                                 one.namespace(), one.name(), one.desc(), one.removed(), 0));
             }
         }
-        if (removes) {
+        if (isExact) {
             left.keySet()
                     .forEach(
                             namespace ->
                                     commands.add(new ConfigCommand.RemoveNamespace(namespace, 0)));
         }
         Map<Capacity.Subject, Capacity> capacities = new TreeMap<>(wanted.capacities());
-        if (removes) {
+        if (isExact) {
             present.capacities()
                     .keySet()
                     .forEach(subject -> capacities.putIfAbsent(subject, Capacity.STANDARD));

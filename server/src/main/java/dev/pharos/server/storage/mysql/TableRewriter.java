@@ -39,13 +39,17 @@ final class TableRewriter {
     /**
      * Compares a state with the tables.
      *
-     * @param removes whether what only the tables have is to be removed
+     * @param isExact see {@link StateDifference}
      */
-    StateDifference compare(ConfigState.Snapshot wanted, boolean removes) throws SQLException {
-        return new StateDifference(
-                tables.load(session, head.revision(), new ContentPool(wanted)::add),
-                wanted,
-                removes);
+    StateDifference compare(ConfigState.Snapshot wanted, boolean isExact) throws SQLException {
+        try {
+            return new StateDifference(
+                    tables.load(session, head.revision(), new ContentPool(wanted)::add),
+                    wanted,
+                    isExact);
+        } catch (ContentPool.FullException e) {
+            throw new SQLException(e.getMessage(), e);
+        }
     }
 
     /**

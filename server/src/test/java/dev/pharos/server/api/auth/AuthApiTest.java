@@ -86,6 +86,16 @@ final class AuthApiTest {
     }
 
     @Test
+    void revokesARightInBothSpellings() throws Exception {
+        node.user(admin, "ann", "public:*:*", "r");
+        String right = "/v3/auth/permission?role=r-ann&action=r&accessToken=" + admin;
+        node.ask("POST", right + "&resource=:*:*", "");
+        node.ask("DELETE", right + "&resource=public:*:*", "");
+        assertThat(get("/v3/auth/permission/list?pageNo=1&pageSize=9"))
+                .contains("\"totalCount\":0");
+    }
+
+    @Test
     void managesUsersRolesAndPermissions() throws Exception {
         node.user(admin, "ann", "public:*:*", "r");
         assertThat(get("/v1/auth/users?search=blur&username=a*&pageNo=1&pageSize=9"))

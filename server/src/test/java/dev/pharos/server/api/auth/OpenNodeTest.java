@@ -16,7 +16,11 @@ final class OpenNodeTest {
     private final RunningNode node;
 
     OpenNodeTest() throws Exception {
-        node = new RunningNode(Settings.standard().with(SettingKeys.AUTH_ADMIN, false));
+        node =
+                new RunningNode(
+                        Settings.standard()
+                                .with(SettingKeys.AUTH_ADMIN, false)
+                                .with(SettingKeys.AUTH_CONSOLE, false));
     }
 
     @AfterAll
@@ -71,6 +75,19 @@ final class OpenNodeTest {
                 .contains("public/G/cipher-aes-db");
         node.ask("POST", config, "content=c2VjcmV0&encryptedDataKey=key");
         Awaitility.await().until(health, text -> !text.contains("cipher-in-clear"));
+    }
+
+    @Test
+    void keepsTheDataKeyOfAPromotedGrayRelease() throws Exception {
+        String config = "/v1/cs/configs?group=G&dataId=cipher-aes-gray";
+        node.ask("POST", config, "content=b2xk&encryptedDataKey=old");
+        node.ask("POST", config, "content=bmV3&encryptedDataKey=new", "betaIps", "127.0.0.2");
+        node.ask(
+                "PATCH",
+                "/v3/console/ops/config?groupName=G&dataId=cipher-aes-gray",
+                "content=bmV3");
+        assertThat(node.ask("GET", config + "&show=all", "").body())
+                .contains("\"bmV3\"", "\"encryptedDataKey\":\"new\"");
     }
 
     @Test

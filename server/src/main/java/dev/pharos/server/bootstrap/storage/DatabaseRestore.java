@@ -1,0 +1,85 @@
+package dev.pharos.server.bootstrap.storage;
+
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.server.service.AccountRestore;
+import dev.pharos.server.spi.NacosAccounts;
+import dev.pharos.server.spi.Snapshottable.StateSnapshot;
+import dev.pharos.server.storage.mysql.MysqlLog;
+import dev.pharos.server.storage.mysql.RestorePolicy;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongFunction;
+
+/**
+ * Completes a restore in the database, at the first start after it. Thread: one at a time; blocks.
+ */
+final class DatabaseRestore implements AutoCloseable {
+    private static final int LOCK_ATTEMPTS_MAX = 100;
+    private static final Duration LOCK_PAUSE = Duration.ofMillis(200);
+
+    private final PendingRestore pending;
+    private final MysqlLog configs;
+    private final Optional<NacosAccounts.Exchange> accountTables;
+
+    /**
+     * Locks the accounts if they are to be replaced. Order: before the node's log starts, or nodes
+     * that join would take the accounts over as they are.
+     */
+    DatabaseRestore(PendingRestore pending, MysqlLog configs, NacosAccounts accounts)
+            throws IOException {
+        this.pending = pending;
+        this.configs = configs;
+        this.accountTables =
+                pending.policy() == RestorePolicy.REPLACE
+                        ? Optional.of(lock(accounts))
+                        : Optional.empty();
+    }
+
+    private static NacosAccounts.Exchange lock(NacosAccounts accounts) throws IOException {
+        for (int attempt = 0; attempt < LOCK_ATTEMPTS_MAX; attempt++) {
+            Optional<NacosAccounts.Exchange> tables;
+            try {
+                tables = accounts.open();
+            } catch (IOException e) {
+                throw new IOException(
+                        "the restored backup must be written into the database first: "
+                                + e.getMessage(),
+                        e);
+            }
+            if (tables.isPresent()) {
+                return tables.get();
+            }
+            LockSupport.parkNanos(LOCK_PAUSE.toNanos());
+        }
+        throw new IOException(
+                "another node uses the accounts in the database, so nothing was restored yet"
+                        + " (expected: stop all other nodes, and start this one first)");
+    }
+
+    /**
+     * Writes a backup as the policy says.
+     *
+     * @param bodies returns the body of a history row in the backup
+     */
+    void write(StateSnapshot backup, LongFunction<Optional<HistoryRow.Body>> bodies)
+            throws IOException {
+        if (pending.policy() != RestorePolicy.KEEP) {
+            configs.recovery()
+                    .restore(backup.configs(), bodies, pending.policy(), pending.remedy());
+            if (accountTables.isPresent()) {
+                AccountRestore.write(accountTables.get(), backup.access());
+            }
+            pending.complete();
+        } else if (configs.recovery().keep()) {
+            pending.complete();
+        }
+        configs.keepCopy();
+    }
+
+    @Override
+    public void close() {
+        accountTables.ifPresent(NacosAccounts.Exchange::close);
+    }
+}
