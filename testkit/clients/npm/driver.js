@@ -10,6 +10,9 @@ const readline = require('readline');
 // sends the requests of all, even if their servers differ. Port 0 keeps each process independent.
 process.env.NODE_CLUSTER_CLIENT_PORT = '0';
 
+// The client asks for UDP pushes to the machine's address, and nodes of tests send to loopback only.
+require('address').ip = () => '127.0.0.1';
+
 const { NacosConfigClient, NacosNamingClient } = require('nacos');
 
 const { version } = require('nacos/package.json');
