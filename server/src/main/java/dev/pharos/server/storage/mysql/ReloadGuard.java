@@ -111,9 +111,9 @@ final class ReloadGuard {
         String options = copy.map(LocalCopy::commandOptions).orElse("");
         String remedy =
                 ("if a dump is being loaded, wait for its end; otherwise `pharos database"
-                                + " write-back%s` writes this node's copy into the database (choose the"
-                                + " node with the highest revision), and `pharos database accept-loss%s`"
-                                + " serves what the database has")
+                                + " write-back%s` writes this node's copy into the database"
+                                + " (choose the node with the highest revision), and `pharos"
+                                + " database accept-loss%s` serves what the database has")
                         .formatted(options, options);
         isHolding = true;
         findings.withdraw(name.equals(REPLACED) ? REMOVALS_HELD : REPLACED, PLACE);
