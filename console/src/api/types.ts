@@ -44,7 +44,7 @@ export interface DeletedConfig extends ConfigKey, Stamp {
   grayCount: number;
 }
 
-/** What a person can change of a configuration. */
+/** The editable parts of a configuration. */
 export interface ConfigFields {
   content: string;
   type: string;
@@ -99,7 +99,7 @@ export interface ListeningClient {
   md5: string;
 }
 
-/** What an import or a copy says about a configuration, or about a file that is none. */
+/** The result of an import or a copy for a configuration, or for a file that is none. */
 export type Remark = { reason?: string } & (
   { dataId: string; group: string } | { itemName: string }
 );
@@ -171,14 +171,14 @@ export interface Instance {
   clusterName: string;
   serviceName: string;
   metadata: Record<string, string>;
-  /** What decides its health, or what a check finds now. */
+  /** The source of its health, or the result of a check. */
   check: 'SELF_REPORTED' | 'NOT_CHECKED' | 'NOT_ALLOWED' | 'ALIVE' | 'NO_RESPONSE' | 'REFUSED';
   /** Absent if the node has not seen it fail. */
   unhealthySince?: number;
   override?: Override;
 }
 
-/** What an operator has set over the registration of an instance. */
+/** An operator's override of the registration of an instance. */
 export interface Override {
   enabled?: boolean;
   weight?: number;

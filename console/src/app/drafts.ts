@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react';
 import type { ConfigFields, ConfigKey } from '../api/types';
 
-/** What was typed for a configuration, and is not published yet. */
+/** Typed changes of a configuration that are not published yet. */
 export interface Draft {
   /** The fields that were changed; the others follow the server. */
   edits: Partial<ConfigFields>;

@@ -13,7 +13,7 @@ const READER_SILENCE_MAX_MILLIS = SILENCE_MAX_MILLIS + RETRY_MAX_MILLIS + 2000;
 /** Tabs take over after a random part of this time, so that mostly one of them does. */
 const TAKEOVER_SPREAD_MILLIS = 300;
 
-/** What the stream has brought: its beginning, a sign of life, an event, or its end. */
+/** A message of the stream: its beginning, a sign of life, an event, or its end. */
 export type News = { kind: 'open' | 'alive' | 'lost' } | { kind: 'event'; event: string };
 
 type Message = News | { kind: 'claim'; claim: number } | { kind: 'leave' };

@@ -13,7 +13,7 @@ interface Props {
   before: string;
   after: string;
   format: string;
-  /** What the two texts are. */
+  /** Captions of the two texts. */
   captions: [before: string, after: string];
 }
 

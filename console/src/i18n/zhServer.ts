@@ -96,7 +96,7 @@ const SENTENCES: [RegExp, string][] = [
   ],
 ];
 
-/** What findings are about, by their names. Their causes mostly stay in the server's words. */
+/** Subjects of findings, by their names. Their causes mostly stay in the server's words. */
 const FINDINGS = new Map([
   ['certificate-expires', '证书即将过期'],
   ['certificate-unusable', '证书无法使用'],

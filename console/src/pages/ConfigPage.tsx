@@ -61,7 +61,7 @@ function StoredConfig({ place }: { place: ConfigKey }) {
   });
   const title = <InNamespace>{plain(place.dataId)}</InNamespace>;
 
-  // What was loaded once stays while the node is away.
+  // Loaded data stays while the node is away.
   if (!config.data) {
     if (!config.isError) return <Spin className="page-spin" delay={250} />;
     return (
