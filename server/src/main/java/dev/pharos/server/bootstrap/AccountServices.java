@@ -1,11 +1,11 @@
 package dev.pharos.server.bootstrap;
 
 import dev.pharos.server.service.AccessControl;
-import dev.pharos.server.service.AccessWriter;
-import dev.pharos.server.service.AccountService;
-import dev.pharos.server.service.AccountSync;
-import dev.pharos.server.service.AuditService;
-import dev.pharos.server.service.LoginService;
+import dev.pharos.server.service.account.AccessWriter;
+import dev.pharos.server.service.account.AccountService;
+import dev.pharos.server.service.account.AccountSync;
+import dev.pharos.server.service.account.AuditService;
+import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.UpgradeStatus;

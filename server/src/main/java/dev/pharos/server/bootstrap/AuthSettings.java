@@ -3,7 +3,7 @@ package dev.pharos.server.bootstrap;
 import dev.pharos.server.api.auth.HttpAuthenticator;
 import dev.pharos.server.auth.TokenKey;
 import dev.pharos.server.auth.TokenSigner;
-import dev.pharos.server.service.LoginService;
+import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;

@@ -2,7 +2,7 @@ package dev.pharos.server.bootstrap;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
-import dev.pharos.server.service.AccountService;
+import dev.pharos.server.service.account.AccountService;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.NodeRuntime;

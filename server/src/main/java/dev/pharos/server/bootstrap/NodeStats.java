@@ -7,7 +7,7 @@ import dev.pharos.server.api.grpc.GrpcServer;
 import dev.pharos.server.api.http.HttpServer;
 import dev.pharos.server.api.v1.naming.UdpSubscriptions;
 import dev.pharos.server.metrics.NodeGauges;
-import dev.pharos.server.service.ServiceCatalogService;
+import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
 import dev.pharos.server.state.ConfigStateMachine;

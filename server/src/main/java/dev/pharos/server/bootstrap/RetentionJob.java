@@ -1,9 +1,9 @@
 package dev.pharos.server.bootstrap;
 
 import dev.pharos.core.naming.InstanceOverride;
-import dev.pharos.server.service.ConfigService;
-import dev.pharos.server.service.NamespaceService;
-import dev.pharos.server.service.ServiceCatalogService;
+import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.config.NamespaceService;
+import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.spi.NodeRuntime;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;

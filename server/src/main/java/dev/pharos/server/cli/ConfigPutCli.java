@@ -5,7 +5,7 @@ import static java.net.HttpURLConnection.HTTP_CONFLICT;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
-import dev.pharos.server.service.ConfigTypes;
+import dev.pharos.server.service.config.ConfigTypes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.pharos.server.cli;
 
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
-import dev.pharos.server.service.AccountService;
+import dev.pharos.server.service.account.AccountService;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

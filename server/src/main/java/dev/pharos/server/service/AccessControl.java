@@ -38,7 +38,7 @@ public final class AccessControl {
     }
 
     /** Returns the trail that records what callers have changed. */
-    AuditTrail audit() {
+    public AuditTrail audit() {
         return audit;
     }
 
@@ -49,19 +49,19 @@ public final class AccessControl {
         }
     }
 
-    void requireRead(Caller caller, ConfigKey key) {
+    public void requireRead(Caller caller, ConfigKey key) {
         require(caller, Action.READ, Resource.of(key));
     }
 
-    void requireWrite(Caller caller, ConfigKey key) {
+    public void requireWrite(Caller caller, ConfigKey key) {
         require(caller, Action.WRITE, Resource.of(key));
     }
 
-    void requireRead(Caller caller, ServiceName service) {
+    public void requireRead(Caller caller, ServiceName service) {
         require(caller, Action.READ, Resource.of(service));
     }
 
-    void requireWrite(Caller caller, ServiceName service) {
+    public void requireWrite(Caller caller, ServiceName service) {
         require(caller, Action.WRITE, Resource.of(service));
     }
 
@@ -70,7 +70,7 @@ public final class AccessControl {
      *
      * <p>Fails: {@code Denied} if the caller may read nothing of {@code all}, even if it existed.
      */
-    <T> List<T> readable(
+    public <T> List<T> readable(
             Caller caller, Resource all, List<T> items, Function<T, Resource> resource) {
         if (permits(caller, Action.READ, all)) {
             return items;
@@ -111,11 +111,11 @@ public final class AccessControl {
         }
     }
 
-    boolean isAdmin(Caller caller) {
+    public boolean isAdmin(Caller caller) {
         return isTrusted(caller) || isAdmin(accounts.get(), caller.user());
     }
 
-    static boolean isAdmin(AccessView view, String user) {
+    public static boolean isAdmin(AccessView view, String user) {
         Optional<User> known = view.users().get(user);
         return known.isPresent() && known.get().isAdmin();
     }

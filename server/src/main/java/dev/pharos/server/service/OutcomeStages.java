@@ -10,10 +10,10 @@ import java.util.concurrent.CompletionStage;
 /**
  * Converts refused outcomes of the state machines to stages that fail with {@link FaultException}.
  */
-final class OutcomeStages {
+public final class OutcomeStages {
     private OutcomeStages() {}
 
-    static CompletionStage<Void> of(CompletionStage<NamingOutcome> outcome) {
+    public static CompletionStage<Void> of(CompletionStage<NamingOutcome> outcome) {
         return outcome.thenCompose(
                 done ->
                         switch (done) {
@@ -22,7 +22,7 @@ final class OutcomeStages {
                         });
     }
 
-    static CompletionStage<Void> ofConfig(CompletionStage<ConfigOutcome> outcome) {
+    public static CompletionStage<Void> ofConfig(CompletionStage<ConfigOutcome> outcome) {
         return outcome.thenCompose(
                 done ->
                         switch (done) {
@@ -31,7 +31,7 @@ final class OutcomeStages {
                         });
     }
 
-    static <T> CompletionStage<T> refused(Fault fault) {
+    public static <T> CompletionStage<T> refused(Fault fault) {
         return CompletableFuture.failedStage(new FaultException(fault));
     }
 }

@@ -52,6 +52,13 @@ final class ArchitectureTest {
     private static final String CLUSTER_REPLICATION = "dev.pharos.server.cluster.replication..";
     private static final String CLUSTER_TRANSPORT = "dev.pharos.server.cluster.transport..";
 
+    private static final String SERVICE_SHARED = "dev.pharos.server.service";
+    private static final String SERVICE_ACCOUNT = "dev.pharos.server.service.account..";
+    private static final String SERVICE_CONFIG = "dev.pharos.server.service.config..";
+    private static final String SERVICE_MCP = "dev.pharos.server.service.mcp..";
+    private static final String SERVICE_MEMORY = "dev.pharos.server.service.memory..";
+    private static final String SERVICE_NAMING = "dev.pharos.server.service.naming..";
+
     private static final String API_AUTH = "dev.pharos.server.api.auth..";
     private static final String API_CONSOLE = "dev.pharos.server.api.console..";
     private static final String API_GRPC = "dev.pharos.server.api.grpc..";
@@ -135,6 +142,19 @@ final class ArchitectureTest {
                 layer(CLUSTER_TRANSPORT).mayUse(CLUSTER_CODEC),
                 layer(CLUSTER_MEMBERSHIP).mayUse(CLUSTER_CODEC, CLUSTER_TRANSPORT),
                 layer(CLUSTER_RAFT).mayUse(CLUSTER_MEMBERSHIP, CLUSTER_CODEC));
+    }
+
+    /** MCP servers are kept as configurations and services; other subjects stand alone. */
+    @Test
+    void packagesOfTheServicesUseOnlyTheirLowerLayers() {
+        checkLayers(
+                SERVICE,
+                layer(SERVICE_SHARED),
+                layer(SERVICE_MEMORY).mayUse(SERVICE_SHARED),
+                layer(SERVICE_ACCOUNT).mayUse(SERVICE_SHARED),
+                layer(SERVICE_CONFIG).mayUse(SERVICE_MEMORY, SERVICE_SHARED),
+                layer(SERVICE_NAMING).mayUse(SERVICE_MEMORY, SERVICE_SHARED),
+                layer(SERVICE_MCP).mayUse(SERVICE_CONFIG, SERVICE_NAMING, SERVICE_SHARED));
     }
 
     /** Generations of the API do not use one another; {@code api.shared} has their common parts. */

@@ -4,9 +4,9 @@ import dev.pharos.server.api.http.ErrorResponder;
 import dev.pharos.server.api.http.Route;
 import dev.pharos.server.api.http.Router.Section;
 import dev.pharos.server.api.shared.ResultErrors;
-import dev.pharos.server.service.AccountService;
-import dev.pharos.server.service.AuditService;
-import dev.pharos.server.service.LoginService;
+import dev.pharos.server.service.account.AccountService;
+import dev.pharos.server.service.account.AuditService;
+import dev.pharos.server.service.account.LoginService;
 import java.util.List;
 import java.util.stream.Stream;
 

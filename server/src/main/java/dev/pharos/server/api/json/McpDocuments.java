@@ -2,10 +2,10 @@ package dev.pharos.server.api.json;
 
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.server.service.McpFormat;
-import dev.pharos.server.service.McpServer;
-import dev.pharos.server.service.McpSpecification;
-import dev.pharos.server.service.McpSpecification.Endpoints;
+import dev.pharos.server.service.mcp.McpFormat;
+import dev.pharos.server.service.mcp.McpServer;
+import dev.pharos.server.service.mcp.McpSpecification;
+import dev.pharos.server.service.mcp.McpSpecification.Endpoints;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

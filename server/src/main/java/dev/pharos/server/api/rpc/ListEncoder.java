@@ -2,7 +2,7 @@ package dev.pharos.server.api.rpc;
 
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.api.json.ServiceJson;
-import dev.pharos.server.service.InstanceService;
+import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.spi.ServiceList;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -8,7 +8,7 @@ import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.McpJson;
 import dev.pharos.server.api.rpc.RpcCall.Answerer;
-import dev.pharos.server.service.McpService;
+import dev.pharos.server.service.mcp.McpService;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

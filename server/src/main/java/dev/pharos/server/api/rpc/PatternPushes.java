@@ -3,7 +3,7 @@ package dev.pharos.server.api.rpc;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.grpc.PushRequest;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.service.PatternSubscriptionService;
+import dev.pharos.server.service.naming.PatternSubscriptionService;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NameListener;
 import dev.pharos.server.spi.NodeRuntime;

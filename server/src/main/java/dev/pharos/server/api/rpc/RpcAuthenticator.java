@@ -3,8 +3,8 @@ package dev.pharos.server.api.rpc;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.grpc.Payload;
-import dev.pharos.server.service.AccessWriter;
-import dev.pharos.server.service.LoginService;
+import dev.pharos.server.service.account.AccessWriter;
+import dev.pharos.server.service.account.LoginService;
 
 /**
  * Recognizes the user of a request by the token in its headers. Source: auth.md §3 of the

@@ -7,7 +7,7 @@ import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.Route;
 import dev.pharos.server.api.json.NamingJson;
-import dev.pharos.server.service.ServiceCatalogService;
+import dev.pharos.server.service.naming.ServiceCatalogService;
 import java.util.concurrent.CompletionStage;
 
 /** {@code ns/health}: health that an operator sets by hand, and the kinds of health checks. */

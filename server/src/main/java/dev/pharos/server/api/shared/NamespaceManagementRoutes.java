@@ -13,7 +13,7 @@ import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.Route;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.NamespaceJson;
-import dev.pharos.server.service.NamespaceService;
+import dev.pharos.server.service.config.NamespaceService;
 import dev.pharos.server.spi.StageFailures;
 import java.util.List;
 import java.util.concurrent.CompletionException;

@@ -3,10 +3,10 @@ package dev.pharos.server.api.shared;
 import com.sun.management.OperatingSystemMXBean;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.NamingSettingsJson;
-import dev.pharos.server.service.InstanceService;
-import dev.pharos.server.service.NamingSettingsService;
-import dev.pharos.server.service.ServiceCatalogService;
-import dev.pharos.server.service.SubscriptionService;
+import dev.pharos.server.service.naming.InstanceService;
+import dev.pharos.server.service.naming.NamingSettingsService;
+import dev.pharos.server.service.naming.ServiceCatalogService;
+import dev.pharos.server.service.naming.SubscriptionService;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletionStage;
 

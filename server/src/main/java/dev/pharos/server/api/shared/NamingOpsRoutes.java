@@ -7,7 +7,7 @@ import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.Route;
 import dev.pharos.server.api.json.NamingSettingsJson;
-import dev.pharos.server.service.NamingSettingsService;
+import dev.pharos.server.service.naming.NamingSettingsService;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 

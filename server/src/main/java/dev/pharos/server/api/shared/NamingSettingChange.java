@@ -7,7 +7,7 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.naming.NamingSetting;
 import dev.pharos.server.api.json.NamingSettingsJson;
 import dev.pharos.server.api.json.TrimmedParameters;
-import dev.pharos.server.service.NamingSettingsService;
+import dev.pharos.server.service.naming.NamingSettingsService;
 import dev.pharos.server.spi.Caller;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -12,7 +12,7 @@ import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.Route;
 import dev.pharos.server.api.json.MetadataParser;
 import dev.pharos.server.api.json.NamingJson;
-import dev.pharos.server.service.ServiceCatalogService;
+import dev.pharos.server.service.naming.ServiceCatalogService;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;

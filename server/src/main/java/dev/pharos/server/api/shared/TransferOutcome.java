@@ -3,8 +3,8 @@ package dev.pharos.server.api.shared;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.shared.FileRemark.Kind;
-import dev.pharos.server.service.ConfigImportService.NotStored;
-import dev.pharos.server.service.ConfigImportService.Report;
+import dev.pharos.server.service.config.ConfigImportService.NotStored;
+import dev.pharos.server.service.config.ConfigImportService.Report;
 import java.util.List;
 import java.util.Optional;
 

@@ -19,7 +19,7 @@ import dev.pharos.server.api.shared.RaftOperations;
 import dev.pharos.server.api.shared.RequestFields;
 import dev.pharos.server.api.shared.ResultCode;
 import dev.pharos.server.api.shared.Results;
-import dev.pharos.server.service.NamespaceService;
+import dev.pharos.server.service.config.NamespaceService;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.NodeRuntime;
 import java.util.List;

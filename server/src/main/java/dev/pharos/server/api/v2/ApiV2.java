@@ -5,7 +5,7 @@ import dev.pharos.server.api.http.Router.Section;
 import dev.pharos.server.api.json.NamespaceJson;
 import dev.pharos.server.api.shared.ConfigBodies;
 import dev.pharos.server.api.shared.ResultErrors;
-import dev.pharos.server.service.ConfigService;
+import dev.pharos.server.service.config.ConfigService;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -3,7 +3,7 @@ package dev.pharos.server.api.v2;
 import dev.pharos.server.api.http.Route;
 import dev.pharos.server.api.shared.ConfigBodies;
 import dev.pharos.server.api.shared.ConfigWriteRoutes;
-import dev.pharos.server.service.ConfigService;
+import dev.pharos.server.service.config.ConfigService;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -18,7 +18,7 @@ import dev.pharos.server.api.json.NamingJson;
 import dev.pharos.server.api.shared.RequestFields;
 import dev.pharos.server.api.shared.Results;
 import dev.pharos.server.service.Page;
-import dev.pharos.server.service.ServiceCatalogService;
+import dev.pharos.server.service.naming.ServiceCatalogService;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 

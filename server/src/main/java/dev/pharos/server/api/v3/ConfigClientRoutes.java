@@ -13,7 +13,7 @@ import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.shared.RequestFields;
 import dev.pharos.server.api.shared.ResultCode;
 import dev.pharos.server.api.shared.Results;
-import dev.pharos.server.service.ConfigService;
+import dev.pharos.server.service.config.ConfigService;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -11,8 +11,8 @@ import dev.pharos.server.api.http.Route;
 import dev.pharos.server.api.shared.RequestFields;
 import dev.pharos.server.api.shared.ResultCode;
 import dev.pharos.server.api.shared.Results;
-import dev.pharos.server.service.InstanceService;
 import dev.pharos.server.service.Page;
+import dev.pharos.server.service.naming.InstanceService;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 

@@ -12,7 +12,7 @@ import dev.pharos.server.api.json.NameExpression;
 import dev.pharos.server.api.shared.RequestFields;
 import dev.pharos.server.api.shared.Results;
 import dev.pharos.server.service.Page;
-import dev.pharos.server.service.ServiceCatalogService;
+import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.EncodedValue;
 import java.util.List;

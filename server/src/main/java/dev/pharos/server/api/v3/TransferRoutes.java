@@ -10,9 +10,9 @@ import dev.pharos.server.api.http.Route;
 import dev.pharos.server.api.shared.ConfigTransfers;
 import dev.pharos.server.api.shared.ConfigTransfers.CloneNames;
 import dev.pharos.server.api.shared.RequestFields;
-import dev.pharos.server.service.ConfigImportService.Progress;
-import dev.pharos.server.service.ConfigImportService.Target;
-import dev.pharos.server.service.ConfigSearch;
+import dev.pharos.server.service.config.ConfigImportService.Progress;
+import dev.pharos.server.service.config.ConfigImportService.Target;
+import dev.pharos.server.service.config.ConfigSearch;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 

@@ -1,7 +1,7 @@
 package dev.pharos.server.bootstrap.storage;
 
 import dev.pharos.core.config.HistoryRow;
-import dev.pharos.server.service.AccountRestore;
+import dev.pharos.server.service.account.AccountRestore;
 import dev.pharos.server.spi.NacosAccounts;
 import dev.pharos.server.spi.Snapshottable.StateSnapshot;
 import dev.pharos.server.storage.mysql.MysqlLog;

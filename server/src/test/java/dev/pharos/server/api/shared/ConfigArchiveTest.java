@@ -16,7 +16,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
-import dev.pharos.server.service.ConfigImportService.Entry;
+import dev.pharos.server.service.config.ConfigImportService.Entry;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

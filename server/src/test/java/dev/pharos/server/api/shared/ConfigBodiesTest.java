@@ -9,7 +9,7 @@ import dev.pharos.server.bootstrap.InMemoryStorage;
 import dev.pharos.server.bootstrap.LocalNode;
 import dev.pharos.server.bootstrap.NodeAssembly;
 import dev.pharos.server.bootstrap.SystemRuntime;
-import dev.pharos.server.service.ConfigImportService.Entry;
+import dev.pharos.server.service.config.ConfigImportService.Entry;
 import dev.pharos.server.settings.Settings;
 import java.net.URI;
 import java.net.http.HttpClient;

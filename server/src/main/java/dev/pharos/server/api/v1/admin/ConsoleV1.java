@@ -7,7 +7,7 @@ import dev.pharos.server.api.http.Router.Section;
 import dev.pharos.server.api.json.NamespaceJson;
 import dev.pharos.server.api.shared.NodeHealth;
 import dev.pharos.server.api.shared.ServerState;
-import dev.pharos.server.service.NamespaceService;
+import dev.pharos.server.service.config.NamespaceService;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -10,7 +10,7 @@ import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.Route;
 import dev.pharos.server.api.json.ConfigJson;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.service.CapacityService;
+import dev.pharos.server.service.config.CapacityService;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -12,7 +12,7 @@ import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.json.IpAddressParser;
 import dev.pharos.server.api.shared.PublishCondition;
 import dev.pharos.server.service.Page;
-import dev.pharos.server.service.PublishRequest;
+import dev.pharos.server.service.config.PublishRequest;
 import dev.pharos.server.spi.Caller;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.pharos.server.api.v1.config;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.api.http.HttpResponse;
-import dev.pharos.server.service.ConfigService.ListenedConfig;
+import dev.pharos.server.service.config.ConfigService.ListenedConfig;
 import dev.pharos.server.spi.ChangeEvent;
 import dev.pharos.server.spi.PushChannel;
 import dev.pharos.server.spi.Subscriber;

@@ -17,7 +17,7 @@ import dev.pharos.server.api.json.NameExpression;
 import dev.pharos.server.api.json.NamingJson;
 import dev.pharos.server.api.json.TrimmedParameters;
 import dev.pharos.server.service.Page;
-import dev.pharos.server.service.ServiceCatalogService;
+import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.spi.EncodedValue;
 import java.util.List;
 import java.util.Optional;

@@ -13,7 +13,7 @@ import dev.pharos.server.api.http.Route;
 import dev.pharos.server.api.json.MetadataParser;
 import dev.pharos.server.api.json.NamingJson;
 import dev.pharos.server.api.json.TrimmedParameters;
-import dev.pharos.server.service.ServiceCatalogService;
+import dev.pharos.server.service.naming.ServiceCatalogService;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -15,7 +15,7 @@ import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.Route;
 import dev.pharos.server.api.http.Router.Section;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.service.ServiceCatalogService;
+import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.spi.EncodedValue;
 import java.util.Collection;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.ServiceJson;
 import dev.pharos.server.api.net.UdpSender;
-import dev.pharos.server.service.SubscriptionService;
+import dev.pharos.server.service.naming.SubscriptionService;
 import dev.pharos.server.spi.ChangeEvent;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.PushChannel;

@@ -6,7 +6,7 @@ import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.net.UdpSender;
-import dev.pharos.server.service.SubscriptionService;
+import dev.pharos.server.service.naming.SubscriptionService;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;

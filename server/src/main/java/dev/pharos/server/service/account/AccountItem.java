@@ -1,0 +1,135 @@
+package dev.pharos.server.service.account;
+
+import dev.pharos.core.access.AccessCommand;
+import dev.pharos.core.access.AccessView;
+import dev.pharos.core.access.Permission;
+import dev.pharos.core.access.User;
+import dev.pharos.core.config.Author;
+import dev.pharos.server.spi.Caller;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Smallest part of the accounts that changes alone. Accounts are a map of them; the value is the
+ * hash of a password, and empty for the others.
+ */
+sealed interface AccountItem {
+    /** A user; the value is the hash of the password. */
+    record Login(String user) implements AccountItem {}
+
+    record Membership(String user, String role) implements AccountItem {}
+
+    /** A permission, in its portable spelling. */
+    record Right(Permission permission) implements AccountItem {}
+
+    /**
+     * Change that one side lacks.
+     *
+     * @param value absent if the item was removed
+     * @param isOfTables whether it was made in the tables of the database, and not in the cluster
+     */
+    record Change(AccountItem item, Optional<String> value, boolean isOfTables) {
+        /** Returns the place in an order in which no change needs a later one. */
+        int rank() {
+            int rank =
+                    switch (item) {
+                        case Login _ -> 1;
+                        case Membership _ -> 2;
+                        case Right _ -> 3;
+                    };
+            return value.isPresent() ? rank : -rank;
+        }
+
+        /** Returns the command that makes this change in {@code accounts}. */
+        AccessCommand command(AccessView accounts, long nowMillis) {
+            Author author = AccessWriter.author(Caller.NODE);
+            boolean isRemoved = value.isEmpty();
+            return switch (item) {
+                case Login(String user) when isRemoved ->
+                        new AccessCommand.RemoveUser(user, author, nowMillis);
+                case Login(String user) ->
+                        accounts.users().get(user).isPresent()
+                                ? new AccessCommand.ChangePassword(
+                                        user, value.get(), author, nowMillis)
+                                : new AccessCommand.CreateUser(
+                                        user, value.get(), author, nowMillis);
+                case Membership(String user, String role) ->
+                        isRemoved
+                                ? new AccessCommand.RevokeRole(
+                                        role, Optional.of(user), author, nowMillis)
+                                : new AccessCommand.GrantRole(role, user, author, nowMillis);
+                case Right(var permission) ->
+                        isRemoved
+                                ? new AccessCommand.RevokePermission(permission, author, nowMillis)
+                                : new AccessCommand.GrantPermission(permission, author, nowMillis);
+            };
+        }
+    }
+
+    static Map<AccountItem, String> of(Collection<User> users, Collection<Permission> permissions) {
+        Map<AccountItem, String> items = new HashMap<>();
+        for (User user : users) {
+            items.put(new Login(user.name()), user.passwordHash());
+            user.roles().forEach(role -> items.put(new Membership(user.name(), role), ""));
+        }
+        permissions.forEach(one -> items.put(new Right(one.portable()), ""));
+        return items;
+    }
+
+    /** Returns accounts with these items; memberships of unknown users are left out. */
+    static AccessView toView(Map<AccountItem, String> items) {
+        Map<String, List<String>> roles = new HashMap<>();
+        AccessView view = AccessView.EMPTY;
+        for (AccountItem item : items.keySet()) {
+            switch (item) {
+                case Login _ -> {}
+                case Membership(String user, String role) ->
+                        roles.computeIfAbsent(user, _ -> new ArrayList<>()).add(role);
+                case Right(Permission permission) -> view = view.with(permission);
+            }
+        }
+        for (Map.Entry<AccountItem, String> one : items.entrySet()) {
+            if (one.getKey() instanceof Login(String user)) {
+                List<String> sortedRoles =
+                        roles.getOrDefault(user, List.of()).stream().sorted().toList();
+                view = view.with(new User(user, one.getValue(), sortedRoles));
+            }
+        }
+        return view;
+    }
+
+    /**
+     * Compares both sides with what was common to them before. If both have changed the same item,
+     * the change of the cluster is valid. No change needs a later one.
+     */
+    static List<Change> changes(
+            Map<AccountItem, String> common,
+            Map<AccountItem, String> cluster,
+            Map<AccountItem, String> tables) {
+        Set<AccountItem> all = new HashSet<>(cluster.keySet());
+        all.addAll(tables.keySet());
+        List<Change> changes = new ArrayList<>();
+        for (AccountItem item : all) {
+            String here = cluster.get(item);
+            String there = tables.get(item);
+            if (!Objects.equals(here, there)) {
+                boolean isOfTables = Objects.equals(here, common.get(item));
+                changes.add(
+                        new Change(
+                                item, Optional.ofNullable(isOfTables ? there : here), isOfTables));
+            }
+        }
+        changes.sort(
+                Comparator.comparing((Change one) -> one.value().isEmpty())
+                        .thenComparingInt(Change::rank));
+        return changes;
+    }
+}

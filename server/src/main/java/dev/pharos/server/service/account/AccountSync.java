@@ -1,0 +1,370 @@
+package dev.pharos.server.service.account;
+
+import dev.pharos.core.access.AccessCommand;
+import dev.pharos.core.access.AccessView;
+import dev.pharos.core.access.User;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.service.account.AccountItem.Change;
+import dev.pharos.server.service.account.AccountItem.Login;
+import dev.pharos.server.service.account.AccountItem.Membership;
+import dev.pharos.server.service.account.AccountItem.Right;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Findings;
+import dev.pharos.server.spi.NacosAccounts;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.state.AccessStateMachine;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the accounts of this cluster equal to those in the database of a Nacos, which can use it at
+ * the same time, or again afterwards.
+ *
+ * <p>Each node remembers what was common to both sides, and so knows which of them has changed. It
+ * makes the same change on the other side, unless another node was faster. Thread: one at a time.
+ */
+public final class AccountSync {
+    private static final Logger LOG = LoggerFactory.getLogger(AccountSync.class);
+
+    /** Interval at which changes of the cluster are looked for, and failures repeated. */
+    private static final Duration TICK = Duration.ofSeconds(1);
+
+    /** Ticks after which changes of the tables are looked for. */
+    private static final int INTERVAL_TICKS = 10;
+
+    /** Ticks after which a removal is confirmed: a dump empties tables for a moment. */
+    private static final int CONFIRMATION_TICKS = 5;
+
+    private static final String NO_ADMIN = "no-administrator";
+
+    private static final Pattern HASH = Pattern.compile("\\$2[aby]\\$\\d\\d\\$[./0-9A-Za-z]{53}");
+
+    private final NodeRuntime runtime;
+    private final NacosAccounts nacosAccounts;
+    private final Cluster cluster;
+    private final Findings findings;
+
+    private final DefaultPasswords defaultPasswords;
+
+    /** Reasons that the log has already. */
+    private final Set<String> logged = new HashSet<>();
+
+    private boolean isFirst = true;
+    private boolean isWaiting;
+    private int ticksSinceComparison;
+
+    /** Last entry of the audit trail whose change the tables have got. */
+    private long comparedEntry = Long.MAX_VALUE;
+
+    /** What was common to both sides, and was not in the tables at the last comparison. */
+    private Set<AccountItem> missing = Set.of();
+
+    /**
+     * Accounts of this cluster.
+     *
+     * @param barrier completes once this node has applied all that was committed before
+     */
+    public record Cluster(
+            AccessStateMachine accounts,
+            AccessWriter writer,
+            LoginService logins,
+            Supplier<CompletionStage<Void>> barrier) {}
+
+    public AccountSync(
+            NodeRuntime runtime, NacosAccounts nacosAccounts, Cluster cluster, Findings findings) {
+        this.runtime = runtime;
+        this.nacosAccounts = nacosAccounts;
+        this.cluster = cluster;
+        this.findings = findings;
+        this.defaultPasswords = new DefaultPasswords(cluster.logins(), findings);
+    }
+
+    /** Starts. {@code done} runs on another thread once both sides have been compared. */
+    public void start(Runnable done) {
+        runtime.tasks().execute(() -> run(done));
+    }
+
+    private void run(Runnable done) {
+        ticksSinceComparison++;
+        try {
+            if (isDue() && compare()) {
+                ticksSinceComparison = 0;
+                if (isFirst) {
+                    isFirst = false;
+                    done.run();
+                }
+            }
+            isWaiting = false;
+        } catch (IOException | RuntimeException e) { // no content of the tables may end the node
+            missing = Set.of();
+            if (!isWaiting) {
+                isWaiting = true;
+                LOG.info(
+                        "accounts are compared with the database later: {}",
+                        StageFailures.cause(e).getMessage());
+            }
+        }
+        runtime.after(TICK, runtime.tasks(), () -> run(done));
+    }
+
+    private boolean isDue() {
+        if (!missing.isEmpty()) {
+            return ticksSinceComparison >= CONFIRMATION_TICKS;
+        }
+        return isFirst
+                || view().lastEntry() != comparedEntry
+                || ticksSinceComparison >= INTERVAL_TICKS;
+    }
+
+    private AccessView view() {
+        return cluster.accounts().view();
+    }
+
+    private void logOnce(String reason) {
+        if (logged.add(reason)) {
+            LOG.info("{}", reason);
+        }
+    }
+
+    /** Returns whether both sides were compared; not if another node does it now. */
+    private boolean compare() throws IOException {
+        cluster.writer()
+                .refusal()
+                .ifPresent(
+                        fault -> {
+                            throw new FaultException(fault);
+                        });
+        if (isFirst) { // a node that waits for its cluster must not keep a restore from the tables
+            cluster.barrier().get().toCompletableFuture().join();
+        }
+        Optional<NacosAccounts.Exchange> opened = nacosAccounts.open();
+        if (opened.isEmpty()) {
+            return false;
+        }
+        try (NacosAccounts.Exchange tables = opened.get()) {
+            Optional<NacosAccounts.Accounts> found = tables.read();
+            // After it was read, so that this node knows all that others have written there.
+            cluster.barrier().get().toCompletableFuture().join();
+            long entry = view().lastEntry();
+            if (found.isEmpty()) {
+                missing = Set.of();
+            } else if (isSettled(found.get())) {
+                exchange(tables, found.get());
+            } else {
+                return true;
+            }
+            comparedEntry = entry;
+            reportAdmin();
+            return true;
+        }
+    }
+
+    /**
+     * Returns whether the tables lack nothing, or the same as at the last comparison. Until then
+     * neither side is changed: rows that are written into a table would make its dump fail.
+     */
+    private boolean isSettled(NacosAccounts.Accounts found) throws IOException {
+        Set<AccountItem> now = new HashSet<>(items(nacosAccounts.common()).keySet());
+        now.retainAll(items(view()).keySet());
+        now.removeAll(AccountItem.of(found.users(), found.permissions()).keySet());
+        missing = now.equals(missing) ? Set.of() : now;
+        return missing.isEmpty();
+    }
+
+    /**
+     * No first administrator is created if a user has its name, whose password it would replace.
+     */
+    private void reportAdmin() {
+        AccessView view = view();
+        if (view.isClaimed() || view.awaitsFirstAdmin()) {
+            findings.withdraw(NO_ADMIN, "accounts");
+            return;
+        }
+        String name = "admin";
+        for (int i = 2; view.users().get(name).isPresent(); i++) {
+            name = "admin" + i;
+        }
+        findings.report(
+                new Findings.Finding(
+                        NO_ADMIN,
+                        "accounts",
+                        "no user has the role "
+                                + User.ADMIN_ROLE
+                                + "; the user "
+                                + User.FIRST_ADMIN
+                                + " keeps its password and its rights",
+                        "`pharos user add " + name + " --admin` creates an administrator"));
+    }
+
+    private void exchange(NacosAccounts.Exchange tables, NacosAccounts.Accounts found)
+            throws IOException {
+        AccessView former = nacosAccounts.common();
+        AccessView view = view();
+        Map<AccountItem, String> common = items(former);
+        if (found.users().isEmpty()
+                || (hasAdmin(former.users().values()) && !hasAdmin(found.users()))) {
+            common.clear(); // tables that were emptied remove no accounts
+        }
+        Map<AccountItem, String> here = items(view);
+        Map<AccountItem, String> there = AccountItem.of(found.users(), found.permissions());
+        Set<String> excluded = excluded(found.users(), common, view);
+        for (Map<AccountItem, String> side : List.of(common, here, there)) {
+            side.keySet().removeIf(item -> isExcluded(item, excluded, found.hasPermissions()));
+        }
+        List<Change> changes = AccountItem.changes(common, here, there);
+        Map<AccountItem, String> next = new HashMap<>(here);
+        next.entrySet().retainAll(there.entrySet());
+        int made = 0;
+        for (Change change : changes) {
+            boolean isMade = change.isOfTables() ? adopt(change) : write(tables, change);
+            made += isMade ? 1 : 0;
+            Optional<String> value =
+                    isMade ? change.value() : Optional.ofNullable(common.get(change.item()));
+            value.ifPresent(one -> next.put(change.item(), one));
+        }
+        tables.commit();
+        if (!next.equals(items(former))) {
+            nacosAccounts.rememberCommon(AccountItem.toView(next));
+        }
+        if (made > 0) {
+            LOG.info(
+                    "accounts: {} changes exchanged with the database, which has {} users",
+                    made,
+                    found.users().size());
+        }
+    }
+
+    private static Map<AccountItem, String> items(AccessView view) {
+        return AccountItem.of(view.users().values(), view.permissions().values());
+    }
+
+    private static boolean hasAdmin(List<User> users) {
+        return users.stream().anyMatch(User::isAdmin);
+    }
+
+    private static boolean isExcluded(AccountItem item, Set<String> users, boolean hasPermissions) {
+        return switch (item) {
+            case Login(String user) -> users.contains(user);
+            case Membership(String user, String _) -> users.contains(user);
+            case Right _ -> !hasPermissions;
+        };
+    }
+
+    /** Returns users who stay on each side as they are. */
+    private Set<String> excluded(
+            List<User> found, Map<AccountItem, String> common, AccessView view) {
+        Set<String> excluded = new HashSet<>();
+        List<User> open = new ArrayList<>();
+        for (User user : found) {
+            Optional<String> hash = view.users().get(user.name()).map(User::passwordHash);
+            if (hash.equals(Optional.of(user.passwordHash()))) {
+                continue;
+            }
+            if (!isValid(user)) {
+                excluded.add(user.name());
+            } else if (defaultPasswords.isOpen(user)) {
+                if (!DefaultPasswords.isReplaced(user.name(), view, comparedEntry)) {
+                    excluded.add(user.name());
+                    open.add(user);
+                }
+            } else if (hash.isPresent() && !common.containsKey(new Login(user.name()))) {
+                logOnce(
+                        "the user \""
+                                + user.name()
+                                + "\" has another password in the database; both stay as they are");
+                excluded.add(user.name());
+            }
+        }
+        defaultPasswords.report(open, view);
+        return excluded;
+    }
+
+    private boolean isValid(User user) {
+        boolean isValid =
+                AccountService.isName(user.name()) && HASH.matcher(user.passwordHash()).matches();
+        if (!isValid) {
+            logOnce(
+                    "the user \""
+                            + user.name()
+                            + "\" of the database is not taken over (expected: another name, and"
+                            + " a password hash of bcrypt)");
+        }
+        return isValid;
+    }
+
+    /** Makes a change of the tables in the cluster. Returns whether it was possible. */
+    private boolean adopt(Change change) {
+        boolean isTooEarly =
+                change.value().isPresent()
+                        && change.item() instanceof Right(var permission)
+                        && !view().hasRole(permission.role());
+        boolean isLastAdmin =
+                change.value().isEmpty()
+                        && change.item() instanceof Membership(var _, var role)
+                        && role.equals(User.ADMIN_ROLE)
+                        && view().users().values().stream().filter(User::isAdmin).count() == 1;
+        if (isTooEarly || isLastAdmin) {
+            return false;
+        }
+        if (change.value().isEmpty() && change.item() instanceof Right(var permission)) {
+            return permission.spellings().stream()
+                    .filter(one -> view().permissions().get(one).isPresent())
+                    .allMatch(
+                            one ->
+                                    append(
+                                            command(
+                                                    new Change(
+                                                            new Right(one),
+                                                            Optional.empty(),
+                                                            true))));
+        }
+        return append(command(change));
+    }
+
+    private boolean append(AccessCommand command) {
+        String refused = "not taken over from the database: " + command.change();
+        if (logged.contains(refused)) {
+            return false;
+        }
+        try {
+            cluster.writer().append(Caller.NODE, command).toCompletableFuture().join();
+            return true;
+        } catch (CompletionException e) {
+            return switch (StageFailures.fault(e).orElseThrow(() -> e)) {
+                case Fault.FailedPrecondition _, Fault.NotFound _, Fault.TooLarge _ -> {
+                    logOnce(refused);
+                    yield false;
+                }
+                default -> throw e;
+            };
+        }
+    }
+
+    /** Makes a change of the cluster in the tables. Returns whether they accept it. */
+    private boolean write(NacosAccounts.Exchange tables, Change change) throws IOException {
+        AccessCommand command = command(change);
+        Optional<String> refusal = tables.write(command);
+        refusal.ifPresent(
+                reason -> logOnce("not in the database: " + command.change() + ": " + reason));
+        return refusal.isEmpty();
+    }
+
+    private AccessCommand command(Change change) {
+        return change.command(view(), runtime.millis());
+    }
+}

@@ -1,0 +1,118 @@
+package dev.pharos.server.service.account;
+
+import dev.pharos.core.access.AuditEntry;
+import dev.pharos.core.config.Author;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.state.AccessStateMachine;
+import dev.pharos.server.state.ConfigStateMachine;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.PriorityQueue;
+import java.util.stream.Stream;
+
+/**
+ * Shows who has changed what, and when: configurations from their history, and all else from the
+ * audit trail. Both are the same on all nodes.
+ *
+ * <p>Limit: the last {@value #SHOWN_MAX} changes. Thread: any; takes a moment.
+ */
+public final class AuditService {
+    private static final int SHOWN_MAX = 5_000;
+
+    /** A database keeps whole seconds, so the numbers in the ids order changes of the same time. */
+    private static final Comparator<Change> BY_TIME =
+            Comparator.comparingLong(Change::atMillis)
+                    .thenComparingInt(one -> one.id().length())
+                    .thenComparing(Change::id);
+
+    private final AccessStateMachine accounts;
+    private final ConfigStateMachine configs;
+    private final AccessControl access;
+
+    /** A change, in words. {@code id} is the number of its audit entry, or of its history row. */
+    public record Change(String id, long atMillis, Author author, String change) {}
+
+    /**
+     * Selection of changes, in upper or lower case; empty texts select all.
+     *
+     * @param user part of the name or address of the author
+     * @param text part of the words of the change
+     * @param subject {@code configs}, or {@code others} for all else
+     */
+    public record Filter(String user, String text, String subject) {
+        public static final Filter ALL = new Filter("", "", "");
+
+        private boolean selects(Change change) {
+            return contains(change.author().user() + " " + change.author().ip(), user)
+                    && contains(change.change(), text);
+        }
+
+        private static boolean contains(String whole, String part) {
+            return part.isEmpty()
+                    || whole.toLowerCase(Locale.ROOT).contains(part.toLowerCase(Locale.ROOT));
+        }
+    }
+
+    public AuditService(
+            AccessStateMachine accounts, ConfigStateMachine configs, AccessControl access) {
+        this.accounts = accounts;
+        this.configs = configs;
+        this.access = access;
+    }
+
+    /** Returns the last changes, newest first. Fails: {@code Denied}, thrown. */
+    public List<Change> changes(Caller caller) {
+        return changes(caller, Filter.ALL);
+    }
+
+    /**
+     * Returns the last changes that a filter selects, newest first. Fails: {@code Denied}, thrown.
+     */
+    public List<Change> changes(Caller caller, Filter filter) {
+        access.requireAdmin(caller, "the audit trail");
+        PriorityQueue<Change> newest = new PriorityQueue<>(BY_TIME);
+        Stream<Change> ofConfigs =
+                filter.subject().equals("others")
+                        ? Stream.empty()
+                        : configs.historyRows().map(AuditService::change);
+        Stream<Change> others =
+                filter.subject().equals("configs")
+                        ? Stream.empty()
+                        : accounts.view().audit().values().stream().map(AuditService::change);
+        Stream.concat(others, ofConfigs)
+                .filter(filter::selects)
+                .forEach(
+                        change -> {
+                            newest.add(change);
+                            if (newest.size() > SHOWN_MAX) {
+                                newest.remove();
+                            }
+                        });
+        return newest.stream().sorted(BY_TIME.reversed()).toList();
+    }
+
+    private static Change change(AuditEntry entry) {
+        return new Change(
+                Long.toString(entry.number()), entry.atMillis(), entry.author(), entry.change());
+    }
+
+    private static Change change(HistoryRow row) {
+        String verb =
+                switch (row.operation()) {
+                    case INSERT -> "create";
+                    case UPDATE -> "change";
+                    case DELETE -> "remove";
+                };
+        String gray =
+                row.gray().map(GrayRelease.Rule::name).map(name -> " gray=" + name).orElse("");
+        return new Change(
+                "history-" + row.number(),
+                row.changed().atMillis(),
+                row.changed().author(),
+                verb + " config=" + row.key() + gray);
+    }
+}

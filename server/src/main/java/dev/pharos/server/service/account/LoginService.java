@@ -1,0 +1,302 @@
+package dev.pharos.server.service.account;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.core.access.AccessCommand.SetSigningKey;
+import dev.pharos.core.access.AccessView;
+import dev.pharos.core.access.User;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.auth.FailedLogins;
+import dev.pharos.server.auth.PasswordHasher;
+import dev.pharos.server.auth.RecentPasswords;
+import dev.pharos.server.auth.TokenKey;
+import dev.pharos.server.auth.TokenSigner;
+import dev.pharos.server.auth.TokenSigner.Claims;
+import dev.pharos.server.service.OutcomeStages;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.state.AccessStateMachine;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Logs users in and recognizes them by their tokens. A token is valid on all nodes, until it
+ * expires, the user is removed or the password is changed.
+ *
+ * <p>Fails: {@code Unauthenticated}. Limit: {@value #VERIFIED_MAX} tokens are remembered, so that
+ * most requests cost no signature. Thread: any; never blocks.
+ */
+public final class LoginService {
+    private static final int VERIFIED_MAX = 10_000;
+    private static final int MARK_BYTES = 9;
+    private static final int TURNS = 256;
+
+    /** Clocks of nodes may differ. */
+    private static final long SKEW_MILLIS = 30_000;
+
+    /** Hash of no password, so that an unknown user takes as long as a wrong password. */
+    private static final String NO_HASH =
+            "$2a$10$7EqJtq98hPqEX7fNZaFWoOhi4BxNNUFnDZ.8hcqTeLMbUJ3OZgXSm";
+
+    private final NodeRuntime runtime;
+    private final AccessStateMachine accounts;
+    private final AccessWriter writer;
+    private final Settings settings;
+    private final PasswordHasher hasher = new PasswordHasher();
+    private final FailedLogins failedLogins;
+    private final RecentPasswords passwords = new RecentPasswords();
+
+    /** One of them is held while a password is compared, by address and user. */
+    private final List<Lock> turns =
+            Stream.<Lock>generate(ReentrantLock::new).limit(TURNS).toList();
+
+    private final Map<String, Verified> verified = new ConcurrentHashMap<>();
+    private volatile @Nullable KeyedSigner signer;
+
+    /**
+     * Settings of tokens.
+     *
+     * @param key that signs them; absent: the cluster generates one
+     * @param life time until a token expires
+     */
+    public record Settings(Optional<TokenKey> key, Duration life) {}
+
+    /** Successful login. */
+    public record Session(String user, String token, long seconds, boolean isAdmin) {}
+
+    /** Token that was found valid, with the hash of the password it was issued for. */
+    private record Verified(String user, String passwordHash, long expiresMillis) {}
+
+    private record KeyedSigner(String key, TokenSigner signer) {}
+
+    public LoginService(
+            NodeRuntime runtime,
+            AccessStateMachine accounts,
+            AccessWriter writer,
+            Settings settings) {
+        this.runtime = runtime;
+        this.accounts = accounts;
+        this.writer = writer;
+        this.settings = settings;
+        this.failedLogins = new FailedLogins(runtime);
+    }
+
+    /** Logs in with a password. {@code ip} is the address of the client. */
+    public CompletionStage<Session> login(String ip, String user, String password) {
+        return check(ip, user, password)
+                .thenCompose(found -> signer().thenApply(keyed -> session(keyed, found)));
+    }
+
+    /** Returns the user if the password is right, without a token. */
+    public CompletionStage<User> check(String ip, String name, String password) {
+        Optional<User> recent = recent(name, password);
+        if (recent.isPresent()) {
+            return CompletableFuture.completedStage(recent.get());
+        }
+        Optional<Fault> refusal = failedLogins.refusal(ip, name);
+        return refusal.isPresent()
+                ? OutcomeStages.refused(refusal.get())
+                : onTask(() -> compareInTurn(ip, name, password));
+    }
+
+    /** Returns the user if this password was right a moment ago, which takes no hash. */
+    private Optional<User> recent(String name, String password) {
+        return accounts.view()
+                .users()
+                .get(name)
+                .filter(one -> passwords.isKnown(name, one.passwordHash(), password));
+    }
+
+    /** Counts guesses that arrive at the same time, which would else all be compared at once. */
+    private User compareInTurn(String ip, String name, String password) {
+        Lock turn = turns.get(Math.floorMod(Objects.hash(ip, name), turns.size()));
+        turn.lock();
+        try {
+            Optional<User> recent = recent(name, password);
+            if (recent.isPresent()) {
+                return recent.get();
+            }
+            Optional<Fault> refusal = failedLogins.refusal(ip, name);
+            if (refusal.isPresent()) {
+                throw new FaultException(refusal.get());
+            }
+            return compare(ip, name, password);
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    private User compare(String ip, String name, String password) {
+        Optional<User> user = accounts.view().users().get(name);
+        boolean isRight = hasher.matches(password, user.map(User::passwordHash).orElse(NO_HASH));
+        if (user.isEmpty() || !isRight) {
+            accounts.requireCaughtUp();
+            failedLogins.failed(ip, name);
+            throw new FaultException(new Fault.Unauthenticated("unknown user or wrong password"));
+        }
+        failedLogins.succeeded(ip, name);
+        passwords.remember(name, user.get().passwordHash(), password);
+        return user.get();
+    }
+
+    /** Returns whether a user has this password already. */
+    CompletionStage<Boolean> isSame(String password, User user) {
+        return onTask(() -> hasher.matches(password, user.passwordHash()));
+    }
+
+    /** Returns the hash of a new password. */
+    CompletionStage<String> hash(String password) {
+        return onTask(() -> hasher.hash(password));
+    }
+
+    private <T> CompletionStage<T> onTask(Supplier<T> work) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        runtime.tasks()
+                .execute(
+                        () -> {
+                            try {
+                                result.complete(work.get());
+                            } catch (RuntimeException e) { // a task that throws ends the node
+                                result.completeExceptionally(e);
+                            }
+                        });
+        return result;
+    }
+
+    private Session session(KeyedSigner keyed, User user) {
+        long seconds = settings.life().toSeconds();
+        Claims claims =
+                new Claims(
+                        user.name(),
+                        runtime.millis() / 1000 + seconds,
+                        Optional.of(mark(user.passwordHash())));
+        return new Session(user.name(), keyed.signer().sign(claims), seconds, user.isAdmin());
+    }
+
+    /** Returns whether there is an administrator of this name. */
+    public boolean isAdmin(String name) {
+        return accounts.view().users().get(name).filter(User::isAdmin).isPresent();
+    }
+
+    /** Returns whether tokens may have been issued: with a configured key that is unknown. */
+    boolean hasSigned() {
+        return currentSigner(accounts.view()).isPresent();
+    }
+
+    /** Returns the name of the user to whom a token belongs. Fails: thrown. */
+    public String userOf(String token) {
+        AccessView view = accounts.view();
+        Verified known = verified.get(token);
+        if (known == null) {
+            known = verify(view, token);
+            if (verified.size() >= VERIFIED_MAX) {
+                verified.clear();
+            }
+            verified.put(token, known);
+        }
+        if (known.expiresMillis() + SKEW_MILLIS < runtime.millis()) {
+            verified.remove(token);
+            throw invalid("the token has expired; log in again");
+        }
+        Optional<User> user = view.users().get(known.user());
+        if (user.isEmpty() || !user.get().passwordHash().equals(known.passwordHash())) {
+            verified.remove(token);
+            throw invalid("the user of the token was removed or has a new password; log in again");
+        }
+        return known.user();
+    }
+
+    private Verified verify(AccessView view, String token) {
+        Optional<KeyedSigner> keyed = currentSigner(view);
+        Claims claims =
+                keyed.flatMap(one -> one.signer().verify(token))
+                        .orElseThrow(() -> invalid("the token is invalid; log in again"));
+        String hash =
+                view.users()
+                        .get(claims.user())
+                        .map(User::passwordHash)
+                        .filter(one -> claims.mark().map(mark(one)::equals).orElse(true))
+                        .orElseThrow(
+                                () ->
+                                        invalid(
+                                                "the user of the token was removed or has a new"
+                                                        + " password; log in again"));
+        return new Verified(claims.user(), hash, claims.expiresSeconds() * 1000);
+    }
+
+    /** Fails otherwise while this node may lack the account. */
+    private FaultException invalid(String reason) {
+        accounts.requireCaughtUp();
+        return new FaultException(new Fault.Unauthenticated(reason));
+    }
+
+    /** Returns the signer with the configured key, or that of the cluster, which is made once. */
+    private CompletionStage<KeyedSigner> signer() {
+        Optional<KeyedSigner> current = currentSigner(accounts.view());
+        if (current.isPresent()) {
+            return CompletableFuture.completedStage(current.get());
+        }
+        byte[] key = new byte[TokenSigner.KEY_MIN];
+        new SecureRandom().nextBytes(key);
+        SetSigningKey command =
+                new SetSigningKey(
+                        Base64.getEncoder().encodeToString(key),
+                        AccessWriter.author(Caller.NODE),
+                        runtime.millis());
+        return writer.append(Caller.NODE, command)
+                .handle(
+                        (_, failure) ->
+                                currentSigner(accounts.view())
+                                        .<CompletionStage<KeyedSigner>>map(
+                                                CompletableFuture::completedStage)
+                                        .orElseGet(() -> CompletableFuture.failedStage(failure)))
+                .thenCompose(stage -> stage);
+    }
+
+    private Optional<KeyedSigner> currentSigner(AccessView view) {
+        Optional<String> key =
+                settings.key().isPresent()
+                        ? settings.key().map(TokenKey::base64)
+                        : view.signingKey();
+        if (key.isEmpty()) {
+            return Optional.empty();
+        }
+        KeyedSigner now = signer;
+        if (now == null || !now.key().equals(key.get())) {
+            now =
+                    new KeyedSigner(
+                            key.get(), new TokenSigner(Base64.getDecoder().decode(key.get())));
+            signer = now;
+            verified.clear();
+        }
+        return Optional.of(now);
+    }
+
+    /** Returns a text that changes with the password and does not tell it. */
+    private static String mark(String passwordHash) {
+        try {
+            byte[] digest =
+                    MessageDigest.getInstance("SHA-256").digest(passwordHash.getBytes(UTF_8));
+            return Base64.getUrlEncoder().encodeToString(Arrays.copyOf(digest, MARK_BYTES));
+        } catch (NoSuchAlgorithmException impossible) { // every JDK has it
+            throw new IllegalStateException(impossible);
+        }
+    }
+}

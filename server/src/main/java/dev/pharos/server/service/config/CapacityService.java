@@ -1,0 +1,75 @@
+package dev.pharos.server.service.config;
+
+import dev.pharos.core.config.Capacity;
+import dev.pharos.core.config.ConfigCommand.LimitCapacity;
+import dev.pharos.core.config.ConfigValidator;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.service.OutcomeStages;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.state.ConfigStateMachine;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Capacities of groups and namespaces, and their current usage.
+ *
+ * <p>Thread: any; never blocks.
+ */
+public final class CapacityService {
+    private final NodeRuntime runtime;
+    private final ConfigValidator validator;
+    private final ConfigWriter writer;
+    private final ConfigStateMachine stateMachine;
+
+    public CapacityService(
+            NodeRuntime runtime,
+            ConfigValidator validator,
+            ConfigWriter writer,
+            ConfigStateMachine stateMachine) {
+        this.runtime = runtime;
+        this.validator = validator;
+        this.writer = writer;
+        this.stateMachine = stateMachine;
+    }
+
+    /** Fails: {@code FaultException}, thrown until this node has caught up. */
+    public Capacity capacity(Capacity.Subject subject) {
+        stateMachine.requireCaughtUp();
+        return stateMachine.capacity(subject);
+    }
+
+    /** Returns the number of configurations; for a group, of those in the public namespace. */
+    public long usage(Capacity.Subject subject) {
+        stateMachine.requireCaughtUp();
+        return switch (subject.kind()) {
+            case NAMESPACE -> count(stateMachine.configs(Namespace.of(subject.name())), "");
+            case GROUP ->
+                    subject.name().isEmpty()
+                            ? count(stateMachine.configs(), "")
+                            : count(stateMachine.configs(Namespace.PUBLIC), subject.name());
+        };
+    }
+
+    /** Sets a capacity. Fails: {@code Invalid} if no group or namespace can have the name. */
+    public CompletionStage<Void> limit(
+            Caller caller, Capacity.Subject subject, Capacity.Update update) {
+        writer.access().requireAdmin(caller, "capacities");
+        Optional<Fault> fault = validator.capacity(subject);
+        return fault.isPresent()
+                ? OutcomeStages.refused(fault.get())
+                : writer.append(caller, new LimitCapacity(subject, update, runtime.millis()));
+    }
+
+    private static long count(Collection<EncodedValue<ConfigView>> views, String group) {
+        return views.stream()
+                .map(EncodedValue::value)
+                .filter(view -> view.formal().isPresent())
+                .filter(view -> group.isEmpty() || view.key().group().equals(group))
+                .count();
+    }
+}

@@ -1,0 +1,309 @@
+package dev.pharos.server.service.config;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
+import dev.pharos.core.config.ConfigCommand.Expected;
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.StageFailures;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
+
+/** Stores several configurations at once, from an archive or from another namespace. */
+public final class ConfigImportService {
+    /** How many publishes wait for the log at a time. */
+    private static final int BATCH = 64;
+
+    private static final String STOPPED = "the import had stopped before it";
+
+    private final ConfigService configs;
+    private final NamespaceService namespaces;
+
+    /** Handling of configurations that exist already. */
+    public enum ImportPolicy {
+        /** Stops there; what was stored before stays. */
+        ABORT,
+        SKIP,
+        OVERWRITE
+    }
+
+    /**
+     * A configuration to store. What it says nothing about stays as it is in the configuration that
+     * it replaces.
+     *
+     * @param type empty if not stated; that of a new configuration then follows from its name
+     * @param encryptedKey empty if not stated
+     */
+    public record Entry(
+            String group,
+            String dataId,
+            String text,
+            String type,
+            String encryptedKey,
+            ConfigMetadata metadata) {
+        /** Returns an existing configuration under another name. */
+        public static Entry of(Configuration config, String group, String dataId) {
+            return new Entry(
+                    group,
+                    dataId,
+                    config.content().text(),
+                    config.content().type(),
+                    config.content().encryptedKey(),
+                    withoutEmpty(config.metadata()));
+        }
+
+        /**
+         * What was cleared counts as never stated, because a database cannot tell the two apart.
+         */
+        private static ConfigMetadata withoutEmpty(ConfigMetadata all) {
+            Predicate<String> isGiven = text -> !text.isEmpty();
+            return new ConfigMetadata(
+                    all.app().filter(isGiven),
+                    all.tags().filter(tags -> !tags.isEmpty()),
+                    all.desc().filter(isGiven),
+                    all.use().filter(isGiven),
+                    all.effect().filter(isGiven),
+                    all.schema().filter(isGiven));
+        }
+    }
+
+    /**
+     * Destination of an import.
+     *
+     * @param user the author that the caller names; empty for the caller itself
+     */
+    public record Target(Namespace namespace, ImportPolicy policy, String user) {}
+
+    /** Observer of an import, which can also stop it. Thread: the caller's. */
+    @FunctionalInterface
+    public interface Progress {
+        /** Lets an import run to its end. */
+        Progress UNOBSERVED = (_, _) -> true;
+
+        /**
+         * Reports how many configurations have been written, and returns whether to go on.
+         *
+         * @param total number of those to write
+         */
+        boolean reached(int written, int total);
+    }
+
+    /** A configuration that was not stored. */
+    public record NotStored(String group, String dataId, String reason) {
+        NotStored(Entry entry, String reason) {
+            this(entry.group(), entry.dataId(), reason);
+        }
+    }
+
+    /**
+     * Result of an import.
+     *
+     * @param failed those that stopped the import, and those that were refused
+     * @param skipped those that exist already, or that follow where it stopped
+     */
+    public record Report(int stored, List<NotStored> failed, List<NotStored> skipped) {
+        public static final Report EMPTY = new Report(0, List.of(), List.of());
+    }
+
+    public ConfigImportService(ConfigService configs, NamespaceService namespaces) {
+        this.configs = configs;
+        this.namespaces = namespaces;
+    }
+
+    /** Returns whether a namespace was created or is the public one. */
+    public boolean isKnown(Namespace namespace) {
+        return namespaces.findAny(namespace).isPresent();
+    }
+
+    /**
+     * Stores configurations in their order. Blocks.
+     *
+     * <p>Fails: throws {@code FaultException} if none was stored because the node accepts no
+     * writes, or the caller lacks the right. Once one is stored, the report has all refusals.
+     */
+    public Report store(Caller caller, Target target, List<Entry> entries, Progress progress) {
+        awaitCaughtUp();
+        Import run = new Import(caller, target);
+        List<Entry> wanted = run.select(entries);
+        for (int from = 0; from < wanted.size(); from += BATCH) {
+            if (run.isInterrupted || !progress.reached(from, wanted.size())) {
+                wanted.subList(from, wanted.size()).forEach(entry -> run.skip(entry, STOPPED));
+                break;
+            }
+            run.publish(wanted.subList(from, Math.min(from + BATCH, wanted.size())));
+        }
+        return run.report();
+    }
+
+    /** What an entry keeps must be current, also if it was published at another node. */
+    private void awaitCaughtUp() {
+        try {
+            configs.catchUp().toCompletableFuture().join();
+        } catch (CompletionException e) {
+            throw new FaultException(StageFailures.fault(e).orElseThrow(() -> e));
+        }
+    }
+
+    /** One import, with what has become of its entries so far. */
+    private final class Import {
+        private final Caller caller;
+        private final Target target;
+        private final List<NotStored> failed = new ArrayList<>();
+        private final List<NotStored> skipped = new ArrayList<>();
+        private int stored;
+        private boolean isInterrupted;
+
+        /** The first refusal that is not about the entry itself. */
+        private Optional<Fault> obstacle = Optional.empty();
+
+        Import(Caller caller, Target target) {
+            this.caller = caller;
+            this.target = target;
+        }
+
+        /** Returns the entries to publish, and reports the others. */
+        List<Entry> select(List<Entry> entries) {
+            Map<ConfigKey, Long> counts =
+                    entries.stream().collect(groupingBy(entry -> key(target, entry), counting()));
+            List<Entry> wanted = new ArrayList<>();
+            boolean isAborted = false;
+            for (Entry entry : entries) {
+                if (isAborted) {
+                    skip(entry, STOPPED);
+                } else if (counts.getOrDefault(key(target, entry), 0L) > 1) {
+                    failed.add(new NotStored(entry, "another one has the same name"));
+                } else if (target.policy() != ImportPolicy.OVERWRITE && exists(entry)) {
+                    reportExisting(entry);
+                    isAborted = target.policy() == ImportPolicy.ABORT;
+                } else {
+                    wanted.add(entry);
+                }
+            }
+            return wanted;
+        }
+
+        private boolean exists(Entry entry) {
+            try {
+                return configs.findReplaced(caller, key(target, entry)).isPresent();
+            } catch (FaultException _) {
+                return false; // its publish is refused for the same reason, and reported
+            }
+        }
+
+        void publish(List<Entry> batch) {
+            List<CompletableFuture<Void>> published = batch.stream().map(this::publish).toList();
+            for (int i = 0; i < batch.size(); i++) {
+                try {
+                    published.get(i).join();
+                    stored++;
+                } catch (CompletionException e) {
+                    reportRefused(batch.get(i), StageFailures.fault(e).orElseThrow(() -> e));
+                }
+            }
+        }
+
+        private CompletableFuture<Void> publish(Entry entry) {
+            try {
+                Optional<Configuration> replaced = configs.findReplaced(caller, key(target, entry));
+                return configs.publish(caller, request(target, entry, replaced))
+                        .toCompletableFuture();
+            } catch (FaultException e) {
+                return CompletableFuture.failedFuture(e);
+            }
+        }
+
+        private void reportRefused(Entry entry, Fault fault) {
+            switch (fault) {
+                case Fault.Conflict _ -> {
+                    reportExisting(entry);
+                    return;
+                }
+                case Fault.Invalid _,
+                        Fault.TooLarge _,
+                        Fault.FailedPrecondition _,
+                        Fault.NotFound _ -> {}
+                case Fault.Denied _, Fault.Unauthenticated _ ->
+                        obstacle = obstacle.or(() -> Optional.of(fault));
+                case Fault.Busy _,
+                        Fault.NoLeader _,
+                        Fault.Unavailable _,
+                        Fault.OutcomeUnknown _ -> {
+                    obstacle = obstacle.or(() -> Optional.of(fault));
+                    isInterrupted = true;
+                }
+            }
+            failed.add(new NotStored(entry, fault.message()));
+        }
+
+        private void reportExisting(Entry entry) {
+            (target.policy() == ImportPolicy.SKIP ? skipped : failed)
+                    .add(new NotStored(entry, "it exists already"));
+        }
+
+        void skip(Entry entry, String reason) {
+            skipped.add(new NotStored(entry, reason));
+        }
+
+        Report report() {
+            if (stored == 0 && obstacle.isPresent()) {
+                throw new FaultException(obstacle.get());
+            }
+            return new Report(stored, List.copyOf(failed), List.copyOf(skipped));
+        }
+    }
+
+    private static PublishRequest request(
+            Target target, Entry entry, Optional<Configuration> replaced) {
+        Optional<ConfigContent> before = replaced.map(Configuration::content);
+        String keptType =
+                before.map(ConfigContent::type)
+                        .or(() -> ConfigTypes.ofName(entry.dataId()))
+                        .orElse("");
+        // A key belongs to its cipher text: clients would fail to decrypt another text with it.
+        String keptKey =
+                before.filter(content -> content.text().equals(entry.text()))
+                        .map(ConfigContent::encryptedKey)
+                        .orElse("");
+        return new PublishRequest(
+                key(target, entry),
+                entry.text(),
+                entry.type().isEmpty() ? keptType : entry.type(),
+                entry.encryptedKey().isEmpty() ? keptKey : entry.encryptedKey(),
+                merged(
+                        entry.metadata(),
+                        replaced.map(Configuration::metadata).orElse(ConfigMetadata.NONE)),
+                Optional.empty(),
+                target.policy() == ImportPolicy.OVERWRITE
+                        ? Optional.empty()
+                        : Optional.of(Expected.NOTHING),
+                target.user(),
+                true);
+    }
+
+    /** Every publish keeps application and tags, but clears the other fields that it lacks. */
+    private static ConfigMetadata merged(ConfigMetadata stated, ConfigMetadata before) {
+        return new ConfigMetadata(
+                stated.app(),
+                stated.tags(),
+                stated.desc().or(before::desc),
+                stated.use().or(before::use),
+                stated.effect().or(before::effect),
+                stated.schema().or(before::schema));
+    }
+
+    private static ConfigKey key(Target target, Entry entry) {
+        return new ConfigKey(target.namespace(), entry.group(), entry.dataId());
+    }
+}

@@ -1,0 +1,115 @@
+package dev.pharos.server.service.config;
+
+import dev.pharos.core.access.Resource;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.state.ConfigStateMachine;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+
+/**
+ * Finds configurations as people search for them: by parts of their texts, in upper or lower case,
+ * and also those that were deleted.
+ *
+ * <p>Fails: as {@link ConfigService}. Thread: any; reads all configurations of a namespace.
+ */
+public final class ConfigListService {
+    private final ConfigService configs;
+    private final ConfigStateMachine stateMachine;
+    private final AccessControl access;
+
+    /** Parts of the texts of a configuration, with {@code *} for any characters; empty fits all. */
+    public record Filter(
+            Namespace namespace,
+            String dataId,
+            String group,
+            String app,
+            String tag,
+            String type,
+            String text,
+            boolean grayOnly) {}
+
+    public ConfigListService(
+            ConfigService configs, ConfigStateMachine stateMachine, AccessControl access) {
+        this.configs = configs;
+        this.stateMachine = stateMachine;
+        this.access = access;
+    }
+
+    /** Returns the formal versions that fit, ordered by id. */
+    public List<Configuration> find(Caller caller, Filter filter) {
+        Predicate<ConfigKey> keys = keys(filter);
+        Predicate<String> apps = containing(filter.app());
+        Predicate<String> tags = containing(filter.tag());
+        Predicate<String> texts = containing(filter.text());
+        return configs.all(caller, filter.namespace()).stream()
+                .filter(one -> keys.test(one.key()))
+                .filter(
+                        one ->
+                                filter.type().isEmpty()
+                                        || filter.type().equals(one.content().type()))
+                .filter(one -> apps.test(one.metadata().app().orElse("")))
+                .filter(one -> tags.test(String.join(",", one.metadata().tags().orElse(List.of()))))
+                .filter(one -> !filter.grayOnly() || grayCount(one.key()) > 0)
+                .filter(one -> texts.test(one.content().text()))
+                .toList();
+    }
+
+    /** Returns the removals of configurations that do not exist now, newest first. */
+    public List<HistoryRow> findDeleted(Caller caller, Filter filter) {
+        stateMachine.requireCaughtUp();
+        List<HistoryRow> removals =
+                stateMachine
+                        .historyRows()
+                        .map(HistoryRow::key)
+                        .filter(key -> key.namespace().equals(filter.namespace()))
+                        .distinct()
+                        .filter(keys(filter))
+                        .filter(
+                                key ->
+                                        stateMachine
+                                                .find(key)
+                                                .flatMap(view -> view.value().formal())
+                                                .isEmpty())
+                        .flatMap(
+                                key ->
+                                        stateMachine.history(key).stream()
+                                                .filter(row -> row.gray().isEmpty())
+                                                .limit(1))
+                        .sorted(Comparator.comparingLong(HistoryRow::number).reversed())
+                        .toList();
+        return access.readable(
+                caller,
+                Resource.configs(filter.namespace()),
+                removals,
+                row -> Resource.of(row.key()));
+    }
+
+    /** Returns the number of gray releases of a configuration that was found here. */
+    public int grayCount(ConfigKey key) {
+        return stateMachine.find(key).map(view -> view.value().grays().size()).orElse(0);
+    }
+
+    private static Predicate<ConfigKey> keys(Filter filter) {
+        Predicate<String> dataIds = containing(filter.dataId());
+        Predicate<String> groups = containing(filter.group());
+        return key -> dataIds.test(key.dataId()) && groups.test(key.group());
+    }
+
+    /** A search with a {@code *} is a pattern for the whole text. */
+    private static Predicate<String> containing(String search) {
+        if (search.isEmpty()) {
+            return _ -> true;
+        }
+        String part = search.toLowerCase(Locale.ROOT);
+        Predicate<String> fits =
+                part.contains("*") ? new LikePattern(part)::matches : text -> text.contains(part);
+        return text -> fits.test(text.toLowerCase(Locale.ROOT));
+    }
+}

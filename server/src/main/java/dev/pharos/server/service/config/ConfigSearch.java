@@ -1,0 +1,116 @@
+package dev.pharos.server.service.config;
+
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Search criteria for the configurations of a namespace. Empty ones do not restrict the search.
+ *
+ * @param dataId exact; a pattern if {@code wildcards}
+ * @param tags a match has at least one of these
+ * @param types a match has one of these
+ * @param text the content; a pattern if {@code wildcards}
+ * @param wildcards whether {@code *}, {@code %} and {@code _} are wildcards, the last two as in SQL
+ */
+public record ConfigSearch(
+        Namespace namespace,
+        String dataId,
+        String group,
+        String app,
+        List<String> tags,
+        List<String> types,
+        String text,
+        boolean wildcards) {
+    public ConfigSearch {
+        dataId = wildcards && matchesAll(dataId) ? "" : dataId;
+        group = wildcards && matchesAll(group) ? "" : group;
+        tags = List.copyOf(tags);
+        types = List.copyOf(types);
+    }
+
+    /** Creates a search that ignores contents. */
+    public ConfigSearch(
+            Namespace namespace,
+            String dataId,
+            String group,
+            String app,
+            List<String> tags,
+            List<String> types,
+            boolean wildcards) {
+        this(namespace, dataId, group, app, tags, types, "", wildcards);
+    }
+
+    private static boolean matchesAll(String pattern) {
+        return pattern.chars().allMatch(c -> c == '*' || c == '%');
+    }
+
+    /** Returns whether all configurations of the namespace match. */
+    boolean isUnrestricted() {
+        return dataId.isBlank()
+                && group.isBlank()
+                && app.isEmpty()
+                && tags.isEmpty()
+                && types.isEmpty()
+                && text.isEmpty();
+    }
+
+    /** Returns the only group that can match; empty if there may be several. */
+    Optional<String> onlyGroup() {
+        boolean isExact =
+                !wildcards || group.chars().noneMatch(c -> c == '*' || c == '%' || c == '_');
+        return isExact && !group.isBlank() ? Optional.of(group) : Optional.empty();
+    }
+
+    /** Returns the test for a data id. */
+    Predicate<String> dataIdMatcher() {
+        return matcher(dataId);
+    }
+
+    /** Returns the longest text that the data id of each match contains; may be empty. */
+    String dataIdLiteral() {
+        return wildcards
+                ? Arrays.stream(dataId.split("[*%_]"))
+                        .max(Comparator.comparingInt(String::length))
+                        .orElse("")
+                : dataId;
+    }
+
+    /** Returns the same search, for any data id. */
+    ConfigSearch forAnyDataId() {
+        return new ConfigSearch(namespace, "", group, app, tags, types, text, wildcards);
+    }
+
+    /** Returns the test for a match, to be used for many configurations. */
+    Predicate<Configuration> matcher() {
+        Predicate<ConfigKey> names = nameMatcher();
+        Predicate<String> texts = matcher(text);
+        return config ->
+                names.test(config.key())
+                        && (app.isEmpty() || app.equals(config.metadata().app().orElse("")))
+                        && (types.isEmpty() || types.contains(config.content().type()))
+                        && (tags.isEmpty()
+                                || config.metadata().tags().orElse(List.of()).stream()
+                                        .anyMatch(tag -> tags.contains(tag.strip())))
+                        && (text.isEmpty() || texts.test(config.content().text()));
+    }
+
+    /** Returns the test of data id and group alone. */
+    Predicate<ConfigKey> nameMatcher() {
+        Predicate<String> dataIds = matcher(dataId);
+        Predicate<String> groups = matcher(group);
+        return key -> dataIds.test(key.dataId()) && groups.test(key.group());
+    }
+
+    private Predicate<String> matcher(String pattern) {
+        if (pattern.isBlank()) {
+            return _ -> true;
+        }
+        return wildcards ? new LikePattern(pattern)::matches : pattern::equals;
+    }
+}

@@ -1,0 +1,522 @@
+package dev.pharos.server.service.config;
+
+import dev.pharos.core.access.Action;
+import dev.pharos.core.access.Resource;
+import dev.pharos.core.config.Author;
+import dev.pharos.core.config.ConfigCommand.Publish;
+import dev.pharos.core.config.ConfigCommand.PurgeHistory;
+import dev.pharos.core.config.ConfigCommand.Remove;
+import dev.pharos.core.config.ConfigCommand.RemoveGray;
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigReader;
+import dev.pharos.core.config.ConfigValidator;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.service.OutcomeStages;
+import dev.pharos.server.service.Page;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.PushChannel;
+import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.state.ConfigStateMachine;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+
+/**
+ * Publishes, reads, removes and watches configurations for all client protocols. The only place
+ * that checks names and limits and adds the time to a command.
+ *
+ * <p>Fails: every stage with {@code FaultException}; methods that only read throw it until this
+ * node has caught up. Thread: any; never blocks, except for {@link #historyRow}.
+ */
+public final class ConfigService {
+    private final NodeRuntime runtime;
+    private final ConfigValidator validator;
+    private final ConfigWriter writer;
+    private final ConfigStateMachine stateMachine;
+    private final PushDispatcher dispatcher;
+    private final SearchCache searches;
+
+    public ConfigService(
+            NodeRuntime runtime,
+            ConfigValidator validator,
+            ConfigWriter writer,
+            ConfigStateMachine stateMachine,
+            PushDispatcher dispatcher) {
+        this.runtime = runtime;
+        this.validator = validator;
+        this.writer = writer;
+        this.stateMachine = stateMachine;
+        this.dispatcher = dispatcher;
+        this.searches = new SearchCache(stateMachine);
+    }
+
+    /** Unit: bytes of UTF-8. */
+    public int contentMaxBytes() {
+        return validator.contentMaxBytes();
+    }
+
+    /** Publishes the formal version, or a gray release if the request has a rule for one. */
+    public CompletionStage<Void> publish(Caller caller, PublishRequest request) {
+        writer.access().requireWrite(caller, request.key());
+        Optional<Fault> fault =
+                validator
+                        .key(request.key())
+                        .or(
+                                () ->
+                                        request.acceptsBlank()
+                                                ? validator.contentSize(request.text())
+                                                : validator.content(request.text()))
+                        .or(() -> request.gray().flatMap(rule -> check(request.key(), rule)))
+                        .or(
+                                () ->
+                                        validator.metadata(
+                                                McpNameTag.withoutServerName(request.metadata())));
+        if (fault.isPresent()) {
+            return OutcomeStages.refused(fault.get());
+        }
+        boolean isNamed = !request.user().isEmpty() && writer.access().isAdmin(caller);
+        String user = isNamed ? request.user() : caller.user();
+        CompletionStage<Void> published =
+                writer.append(
+                        caller,
+                        new Publish(
+                                request.key(),
+                                ConfigContent.of(
+                                        request.text(), type(request), request.encryptedKey()),
+                                request.metadata(),
+                                request.gray(),
+                                request.expected(),
+                                new Author(user, caller.ip()),
+                                runtime.millis()));
+        return request.expected().isEmpty() || isReadable(caller, request.key())
+                ? published
+                : published.exceptionallyCompose(ConfigService::withoutFoundMd5);
+    }
+
+    /** An md5 lets a caller that may only write confirm guesses of the content. */
+    private static CompletionStage<Void> withoutFoundMd5(Throwable failure) {
+        return StageFailures.fault(failure).orElse(null) instanceof Fault.Conflict conflict
+                ? OutcomeStages.refused(
+                        new Fault.Conflict(conflict.key(), conflict.expectedMd5(), "different"))
+                : CompletableFuture.failedStage(failure);
+    }
+
+    /**
+     * Returns the type of the content. A gray release without one has that of the formal version.
+     * Source: Nacos 2.5.1 (golden 41-config-v2/get-tag).
+     */
+    private String type(PublishRequest request) {
+        return request.gray().isPresent() && request.type().isEmpty()
+                ? stateMachine
+                        .find(request.key())
+                        .flatMap(view -> view.value().formal())
+                        .map(formal -> formal.content().type())
+                        .orElse("")
+                : request.type();
+    }
+
+    /** Removes the formal version; no effect if there is none. */
+    public CompletionStage<Void> remove(Caller caller, ConfigKey key) {
+        writer.access().requireWrite(caller, key);
+        Optional<Fault> fault = validator.key(key);
+        return fault.isPresent()
+                ? OutcomeStages.refused(fault.get())
+                : writer.append(caller, new Remove(key, author(caller), runtime.millis()));
+    }
+
+    /**
+     * Removes the formal versions with these ids; one that does not exist is no error. Removes none
+     * unless the caller may remove all.
+     */
+    public CompletionStage<Void> removeAll(Caller caller, List<Long> ids) {
+        List<Configuration> found = ids.stream().flatMap(id -> byId(id).stream()).toList();
+        for (Configuration config : found) {
+            if (!writer.access().permits(caller, Action.WRITE, Resource.of(config.key()))) {
+                throw new FaultException(
+                        new Fault.Denied("change", "configuration " + config.id()));
+            }
+        }
+        CompletionStage<Void> removed = CompletableFuture.completedStage(null);
+        for (Configuration config : found) {
+            removed = removed.thenCombine(remove(caller, config.key()), (_, _) -> null);
+        }
+        return removed;
+    }
+
+    /** Removes the gray release by address. Fails: {@code NotFound}. */
+    public CompletionStage<Void> removeBeta(Caller caller, ConfigKey key) {
+        writer.access().requireWrite(caller, key);
+        return removeGray(caller, key, GrayRelease.AddressRule.NAME);
+    }
+
+    /**
+     * Removes the gray release for a tag; no effect if there is none. Source: Nacos 2.5.1, which
+     * refuses only the removal of an absent beta version (golden 20-config-v1-basic).
+     */
+    public CompletionStage<Void> removeTag(Caller caller, ConfigKey key, String tag) {
+        writer.access().requireWrite(caller, key);
+        return removeGray(caller, key, grayName(key, tag))
+                .exceptionallyCompose(
+                        failure ->
+                                StageFailures.fault(failure)
+                                                .filter(Fault.NotFound.class::isInstance)
+                                                .isPresent()
+                                        ? CompletableFuture.completedStage(null)
+                                        : CompletableFuture.failedStage(failure));
+    }
+
+    /**
+     * Nacos 2.5 looks gray releases up by name, so the name of the release by address is a valid
+     * tag too.
+     */
+    private String grayName(ConfigKey key, String tag) {
+        String name = GrayRelease.TagRule.nameOf(tag);
+        boolean isBeta =
+                tag.equals(GrayRelease.AddressRule.NAME)
+                        && stateMachine
+                                .find(key)
+                                .flatMap(view -> view.value().gray(name))
+                                .isEmpty();
+        return isBeta ? tag : name;
+    }
+
+    /**
+     * Returns the current configuration; empty if it has neither a formal version nor gray
+     * releases.
+     */
+    public Optional<EncodedValue<ConfigView>> find(Caller caller, ConfigKey key) {
+        writer.access().requireRead(caller, key);
+        return stateMachine.findConclusively(() -> stateMachine.find(key));
+    }
+
+    /**
+     * Returns the version that a reader gets. Fails: throws {@code Invalid} for an impossible name.
+     */
+    public Optional<ConfigView.SelectedVersion> select(
+            Caller caller, ConfigKey key, ConfigReader reader) {
+        writer.access().requireRead(caller, key);
+        Optional<Fault> fault =
+                validator
+                        .key(key)
+                        .or(
+                                () ->
+                                        reader.tag()
+                                                .filter(_ -> reader.requiresTag())
+                                                .flatMap(validator::tag));
+        if (fault.isPresent()) {
+            throw new FaultException(fault.get());
+        }
+        return stateMachine.findConclusively(
+                () -> stateMachine.find(key).flatMap(view -> view.value().select(reader)));
+    }
+
+    /**
+     * Configuration that a client listens to, spelt as in its request. Responses must use the same
+     * spelling, or the client does not find its listener.
+     *
+     * @param tenant the namespace; absent if the client did not send it
+     * @param md5 of the content that the client has; empty if it has none
+     */
+    public record ListenedConfig(String dataId, String group, Optional<String> tenant, String md5) {
+        /** Exceeds the length of all valid names with an md5. */
+        public static final int LENGTH_MAX = 640;
+
+        /** Interns the texts, because thousands of clients listen to the same configurations. */
+        public static ListenedConfig of(
+                String dataId, String group, Optional<String> tenant, String md5) {
+            return new ListenedConfig(
+                    dataId.intern(), group.intern(), tenant.map(String::intern), md5.intern());
+        }
+
+        public ConfigKey key() {
+            return new ConfigKey(Namespace.of(tenant.orElse("")), group, dataId);
+        }
+
+        /** Unit: characters. */
+        public int length() {
+            return dataId.length() + group.length() + tenant.orElse("").length() + md5.length();
+        }
+    }
+
+    /**
+     * Returns the configurations of which this reader would now get a different content, or none.
+     *
+     * <p>A client that comes from another node may have a newer version than this node. So if the
+     * client's md5 is not in the history here, this node first catches up; otherwise the client
+     * would go back to an older version. Fails: as the log's barrier, if it cannot catch up; not
+     * for a client without content, which gets what is known here.
+     */
+    public CompletionStage<List<ListenedConfig>> findChanged(
+            Caller caller, List<ListenedConfig> requested, ConfigReader reader) {
+        stateMachine.requireCaughtUp();
+        List<ListenedConfig> held = readable(caller, requested);
+        List<ListenedConfig> changed = findDiffering(held, reader);
+        return changed.stream().allMatch(this::isFormerVersion)
+                ? CompletableFuture.completedStage(changed)
+                : writer.barrier()
+                        .exceptionallyCompose(
+                                failure ->
+                                        ignoreBarrierFailure(failure, findDiffering(held, reader)))
+                        .thenApply(_ -> findDiffering(held, reader));
+    }
+
+    /** Leaves out what the caller may not read. Fails: {@code Denied} if that is all. */
+    private List<ListenedConfig> readable(Caller caller, List<ListenedConfig> requested) {
+        List<ListenedConfig> readable =
+                requested.stream().filter(one -> isReadable(caller, one.key())).toList();
+        if (readable.isEmpty() && !requested.isEmpty()) {
+            writer.access().requireRead(caller, requested.getFirst().key());
+        }
+        return readable;
+    }
+
+    private boolean isReadable(Caller caller, ConfigKey key) {
+        return writer.access().permits(caller, Action.READ, Resource.of(key));
+    }
+
+    /**
+     * Handles the failure of the barrier: it only matters for a client whose version is unknown
+     * here.
+     */
+    private CompletionStage<Void> ignoreBarrierFailure(
+            Throwable failure, List<ListenedConfig> changed) {
+        return changed.stream().allMatch(one -> one.md5().isEmpty() || isFormerVersion(one))
+                ? CompletableFuture.completedStage(null)
+                : CompletableFuture.failedStage(failure);
+    }
+
+    private List<ListenedConfig> findDiffering(List<ListenedConfig> held, ConfigReader reader) {
+        return held.stream().filter(one -> !one.md5().equals(md5(one.key(), reader))).toList();
+    }
+
+    private String md5(ConfigKey key, ConfigReader reader) {
+        return stateMachine
+                .find(key)
+                .map(view -> view.value().md5(reader))
+                .orElse(ConfigContent.NO_MD5);
+    }
+
+    /**
+     * Returns whether a content that is not the current one is in the history. Unknown as long as
+     * the configuration itself may only be missing here.
+     */
+    private boolean isFormerVersion(ListenedConfig held) {
+        return !stateMachine.mayBeMissing(held.key())
+                && stateMachine.history(held.key()).stream()
+                        .anyMatch(row -> row.md5().equals(held.md5()));
+    }
+
+    /**
+     * Notifies {@code channel} of changes from now on. Call {@link #findChanged} before and after
+     * this: before, so that a notification is newer than what the client has; after, so that no
+     * change in between is missed. Has no effect for a configuration that the caller may not read.
+     */
+    public void watch(Caller caller, ConfigKey key, PushChannel channel) {
+        stateMachine.requireCaughtUp();
+        if (isReadable(caller, key)) {
+            dispatcher.watch(key, channel);
+        }
+    }
+
+    public void unwatch(ConfigKey key, PushChannel channel) {
+        dispatcher.unwatch(key, channel);
+    }
+
+    /** Removes a listener with all that it watches. */
+    public void removeChannel(PushChannel channel) {
+        dispatcher.removeChannel(channel);
+    }
+
+    /**
+     * Completes once this node has applied everything that was acknowledged before, so that a
+     * change that depends on the current content can be made here. Fails: as the log.
+     */
+    public CompletionStage<Void> catchUp() {
+        return writer.barrier();
+    }
+
+    /** Returns the matching formal versions, ordered by id. */
+    public Page<Configuration> search(Caller caller, ConfigSearch search, Page.Request page) {
+        stateMachine.requireCaughtUp();
+        return Page.of(readable(caller, search.namespace(), searches.find(search)), page);
+    }
+
+    /** Returns the configurations with matching names that have only gray releases. */
+    public List<ConfigView> searchGrayOnly(Caller caller, ConfigSearch search) {
+        Predicate<ConfigKey> names = search.nameMatcher();
+        return stateMachine.configs(search.namespace()).stream()
+                .map(EncodedValue::value)
+                .filter(view -> view.formal().isEmpty())
+                .filter(view -> names.test(view.key()) && isReadable(caller, view.key()))
+                .toList();
+    }
+
+    /** Returns the formal version with an id from a search result. */
+    public Optional<Configuration> findById(Caller caller, long id) {
+        Optional<Configuration> found = byId(id);
+        found.ifPresent(config -> requireRead(caller, config.key(), "configuration " + id));
+        return found;
+    }
+
+    /** Refuses in the caller's own words, since it may not learn the name behind a number. */
+    private void requireRead(Caller caller, ConfigKey key, String requested) {
+        if (!isReadable(caller, key)) {
+            throw new FaultException(new Fault.Denied("read", requested));
+        }
+    }
+
+    /** Returns the formal version that a publish would replace. Needs the right to change it. */
+    Optional<Configuration> findReplaced(Caller caller, ConfigKey key) {
+        writer.access().requireWrite(caller, key);
+        return stateMachine
+                .findConclusively(() -> stateMachine.find(key))
+                .flatMap(view -> view.value().formal());
+    }
+
+    private List<Configuration> readable(
+            Caller caller, Namespace namespace, List<Configuration> found) {
+        return writer.access()
+                .readable(
+                        caller,
+                        Resource.configs(namespace),
+                        found,
+                        config -> Resource.of(config.key()));
+    }
+
+    private Optional<Configuration> byId(long id) {
+        return stateMachine.findConclusively(() -> stateMachine.formal(id));
+    }
+
+    /** Returns the history of a configuration, newest first. */
+    public List<HistoryRow> history(Caller caller, ConfigKey key) {
+        writer.access().requireRead(caller, key);
+        return history(key);
+    }
+
+    private List<HistoryRow> history(ConfigKey key) {
+        stateMachine.requireCaughtUp();
+        return stateMachine.history(key);
+    }
+
+    /**
+     * Returns a history row with its body. Blocks.
+     *
+     * <p>Fails: throws {@code Unavailable} if the content cannot be read.
+     */
+    public Optional<HistoryRow.RowWithBody> historyRow(Caller caller, long number) {
+        Optional<HistoryRow.RowWithBody> found = historyRow(number);
+        found.ifPresent(row -> requireRead(caller, row.body().key(), "history row " + number));
+        return found;
+    }
+
+    private Optional<HistoryRow.RowWithBody> historyRow(long number) {
+        return stateMachine.findConclusively(() -> stateMachine.historyRow(number));
+    }
+
+    /**
+     * Returns a history row with its body. Blocks.
+     *
+     * <p>Fails: {@code FailedPrecondition}, thrown, for a row of another configuration; the message
+     * does not name that one, since the caller may have no right to know it.
+     */
+    public Optional<HistoryRow.RowWithBody> historyRow(Caller caller, ConfigKey key, long number) {
+        writer.access().requireRead(caller, key);
+        Optional<HistoryRow.RowWithBody> past = historyRow(number);
+        if (past.isPresent() && !past.get().body().key().equals(key)) {
+            throw foreign("history row " + number, key);
+        }
+        return past;
+    }
+
+    /**
+     * Returns the content before the last change of the configuration with this id. Blocks. Fails:
+     * like {@link #historyRow(Caller, ConfigKey, long)}.
+     */
+    public Optional<HistoryRow.RowWithBody> previous(Caller caller, ConfigKey key, long id) {
+        writer.access().requireRead(caller, key);
+        Optional<Configuration> config = byId(id);
+        if (config.isPresent() && !config.get().key().equals(key)) {
+            throw foreign("configuration " + id, key);
+        }
+        return config.flatMap(
+                _ ->
+                        history(key).stream()
+                                .filter(row -> row.gray().isEmpty())
+                                .filter(row -> row.operation() == HistoryRow.Operation.UPDATE)
+                                .findFirst()
+                                .flatMap(row -> historyRow(row.number())));
+    }
+
+    private static FaultException foreign(String subject, ConfigKey requested) {
+        return new FaultException(
+                new Fault.Denied("read", subject + ": it is not of " + requested));
+    }
+
+    /** Returns all configurations of a namespace, in the order of their ids. */
+    public List<Configuration> all(Caller caller, Namespace namespace) {
+        stateMachine.requireCaughtUp();
+        return readable(
+                caller,
+                namespace,
+                searches.find(
+                        new ConfigSearch(namespace, "", "", "", List.of(), List.of(), false)));
+    }
+
+    /**
+     * Removes history rows that are older than {@code kept}, and all but the newest {@code keepMax}
+     * of each configuration.
+     */
+    public CompletionStage<Void> purgeHistory(Duration kept, int keepMax) {
+        long now = runtime.millis();
+        return writer.append(new PurgeHistory(now - kept.toMillis(), keepMax, now));
+    }
+
+    private CompletionStage<Void> removeGray(Caller caller, ConfigKey key, String name) {
+        Optional<Fault> fault = validator.key(key);
+        return fault.isPresent()
+                ? OutcomeStages.refused(fault.get())
+                : writer.append(
+                        caller, new RemoveGray(key, name, author(caller), runtime.millis()));
+    }
+
+    /**
+     * Checked here and not when the command is applied, because logs of earlier releases contain
+     * more gray releases than the limit that was added later.
+     */
+    private Optional<Fault> check(ConfigKey key, GrayRelease.Rule rule) {
+        return check(rule)
+                .or(
+                        () ->
+                                stateMachine
+                                        .find(key)
+                                        .flatMap(view -> validator.grayLimit(view.value(), rule)));
+    }
+
+    private Optional<Fault> check(GrayRelease.Rule rule) {
+        return switch (rule) {
+            case GrayRelease.AddressRule addressRule ->
+                    addressRule.ips().isBlank()
+                            ? Optional.of(
+                                    new Fault.Invalid("betaIps", addressRule.ips(), "addresses"))
+                            : Optional.empty();
+            case GrayRelease.TagRule tagRule -> validator.tag(tagRule.tag());
+        };
+    }
+
+    private static Author author(Caller caller) {
+        return new Author(caller.user(), caller.ip());
+    }
+}

@@ -1,0 +1,27 @@
+package dev.pharos.server.service.config;
+
+import dev.pharos.core.config.ConfigContent;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Types of contents, by the words and file extensions that people use for them. */
+public final class ConfigTypes {
+    private static final Map<String, String> OTHER_WORDS =
+            Map.of("yml", "yaml", "htm", "html", "txt", "text");
+
+    private ConfigTypes() {}
+
+    /** Returns the type for a word such as {@code YML}; empty if it stands for none. */
+    public static Optional<String> ofWord(String word) {
+        String lower = word.strip().toLowerCase(Locale.ROOT);
+        return Optional.of(OTHER_WORDS.getOrDefault(lower, lower))
+                .filter(ConfigContent.TYPES::contains);
+    }
+
+    /** Returns the type by the extension of a name; empty if it has none that is known. */
+    public static Optional<String> ofName(String dataId) {
+        int dot = dataId.lastIndexOf('.');
+        return dot < 0 ? Optional.empty() : ofWord(dataId.substring(dot + 1));
+    }
+}

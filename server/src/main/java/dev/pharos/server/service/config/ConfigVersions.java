@@ -1,0 +1,126 @@
+package dev.pharos.server.service.config;
+
+import dev.pharos.core.config.Author;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.Configuration.AuditStamp;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.config.HistoryRow.Operation;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Reads the history of a configuration as its versions. A row of the history has the content from
+ * before its change, so what a change has published is in the next row of the same release, or is
+ * the current content.
+ */
+public final class ConfigVersions {
+    /** Time of a version that is older than the history. */
+    private static final AuditStamp UNKNOWN = new AuditStamp(new Author("", ""), 0);
+
+    /** The tables of a database keep whole seconds. */
+    private static final long PRECISION_MILLIS = 2_000;
+
+    private static final String FORMAL = "";
+
+    private final List<Version> versions = new ArrayList<>();
+
+    /** For each release, the content whose publication is still to be found in older rows. */
+    private final Map<String, Content> unexplained = new LinkedHashMap<>();
+
+    /**
+     * One publication with its content, or a removal with the content that it removed.
+     *
+     * @param made author and time; 0 as the time if the history does not go back so far
+     * @param row number of the history row that has the content; absent: the current content
+     * @param gray absent: the formal version
+     */
+    public record Version(
+            Operation operation,
+            AuditStamp made,
+            OptionalLong row,
+            Optional<GrayRelease.Rule> gray) {}
+
+    private record Content(
+            String md5, AuditStamp published, OptionalLong row, Optional<GrayRelease.Rule> gray) {
+        static Content of(HistoryRow row) {
+            // Tables of a database have only the stamp of the change.
+            AuditStamp published =
+                    row.published().equals(row.changed()) ? UNKNOWN : row.published();
+            return new Content(row.md5(), published, OptionalLong.of(row.number()), row.gray());
+        }
+    }
+
+    private ConfigVersions() {}
+
+    /** Returns the versions, newest first, like {@code rows}. */
+    public static List<Version> of(Optional<ConfigView> current, List<HistoryRow> rows) {
+        ConfigVersions reader = new ConfigVersions();
+        current.ifPresent(reader::read);
+        rows.forEach(reader::read);
+        reader.unexplained.values().forEach(reader::addWithoutRow);
+        return List.copyOf(reader.versions);
+    }
+
+    private void read(ConfigView view) {
+        for (GrayRelease gray : view.grays()) {
+            unexplained.put(
+                    gray.rule().name(),
+                    new Content(
+                            gray.content().md5(),
+                            gray.modified(),
+                            OptionalLong.empty(),
+                            Optional.of(gray.rule())));
+        }
+        view.formal()
+                .ifPresent(
+                        formal ->
+                                unexplained.put(
+                                        FORMAL,
+                                        new Content(
+                                                formal.content().md5(),
+                                                formal.modified(),
+                                                OptionalLong.empty(),
+                                                Optional.empty())));
+    }
+
+    private void read(HistoryRow row) {
+        String release = row.gray().map(GrayRelease.Rule::name).orElse(FORMAL);
+        Optional<Content> after = Optional.ofNullable(unexplained.remove(release));
+        Optional<Content> published = after.filter(content -> hasPublished(row, content));
+        if (published.isEmpty()) {
+            after.ifPresent(this::addWithoutRow);
+        }
+        Content own = Content.of(row);
+        if (row.operation() == Operation.UPDATE) {
+            published.ifPresent(content -> add(row.operation(), row.changed(), content));
+        } else {
+            add(row.operation(), row.changed(), published.orElse(own));
+        }
+        if (row.operation() != Operation.INSERT) {
+            unexplained.put(release, own);
+        }
+    }
+
+    /** Returns false for a content that was written to the database by hand, without a row. */
+    private static boolean hasPublished(HistoryRow row, Content after) {
+        return switch (row.operation()) {
+            case INSERT -> after.md5().equals(row.md5());
+            case UPDATE ->
+                    after.published().atMillis() < row.changed().atMillis() + PRECISION_MILLIS;
+            case DELETE -> false;
+        };
+    }
+
+    private void addWithoutRow(Content content) {
+        add(Operation.UPDATE, content.published(), content);
+    }
+
+    private void add(Operation operation, AuditStamp made, Content content) {
+        versions.add(new Version(operation, made, content.row(), content.gray()));
+    }
+}

@@ -1,0 +1,215 @@
+package dev.pharos.server.service.config;
+
+import dev.pharos.core.config.ConfigCommand;
+import dev.pharos.core.config.ConfigCommand.CreateNamespace;
+import dev.pharos.core.config.ConfigCommand.LimitCapacity;
+import dev.pharos.core.config.ConfigCommand.Publish;
+import dev.pharos.core.config.ConfigCommand.PurgeHistory;
+import dev.pharos.core.config.ConfigCommand.Remove;
+import dev.pharos.core.config.ConfigCommand.RemoveGray;
+import dev.pharos.core.config.ConfigCommand.RemoveNamespace;
+import dev.pharos.core.config.ConfigCommand.TrimHistory;
+import dev.pharos.core.config.ConfigCommand.UpdateNamespace;
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.memory.MemorySize;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.CommandFormatter;
+import dev.pharos.server.service.DecisionLog;
+import dev.pharos.server.service.OutcomeStages;
+import dev.pharos.server.service.memory.MemoryBudget;
+import dev.pharos.server.service.memory.MemoryGauge;
+import dev.pharos.server.service.memory.MemoryMonitor;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.CommandLog;
+import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.state.ConfigStateMachine;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+/**
+ * Appends changes of configurations and namespaces to the replicated log, after checking that there
+ * is enough memory for them. The history never causes a refusal, because its oldest entries are
+ * trimmed.
+ *
+ * <p>Fails: every stage with {@code FaultException}. Thread: any; never blocks.
+ */
+public final class ConfigWriter {
+    /** Trimming frees 1/16 more than necessary, so that not every change has to trim. */
+    private static final int TRIM_SLACK = 16;
+
+    private final NodeRuntime runtime;
+    private final CommandLog log;
+    private final ConfigStateMachine stateMachine;
+    private final Limits limits;
+    private final MemoryMonitor memory;
+    private final MemoryBudget budget;
+    private final AccessControl access;
+    private final AtomicBoolean trimming = new AtomicBoolean();
+    private final DecisionLog decisions = new DecisionLog("config");
+
+    /**
+     * Memory limits. Unit: bytes.
+     *
+     * @param key the setting that limits {@code configs}
+     * @param configs for configurations
+     * @param historyRows for history rows without their content
+     * @param historyContents for the content of history rows, in memory or on disk
+     */
+    public record Limits(String key, long configs, long historyRows, long historyContents) {}
+
+    public ConfigWriter(
+            NodeRuntime runtime,
+            CommandLog log,
+            ConfigStateMachine stateMachine,
+            Limits limits,
+            MemoryMonitor memory,
+            AccessControl access) {
+        this.access = access;
+        this.runtime = runtime;
+        this.log = log;
+        this.stateMachine = stateMachine;
+        this.limits = limits;
+        this.memory = memory;
+        this.budget =
+                new MemoryBudget(
+                        memory.addGauge(
+                                new MemoryGauge.Kind("config", "configurations", limits.key()),
+                                stateMachine::bytes,
+                                () ->
+                                        Math.min(
+                                                limits.configs(),
+                                                memory.clusterLimits().configs())));
+    }
+
+    /** Returns the rights of callers, for the use cases that write here. */
+    AccessControl access() {
+        return access;
+    }
+
+    /** As {@link #append(ConfigCommand)}, and logs the caller with the outcome. */
+    CompletionStage<Void> append(Caller caller, ConfigCommand command) {
+        Supplier<String> description = () -> CommandFormatter.format(command);
+        return switch (command) {
+            // Every node logs these with their author when it applies them.
+            case Publish _, Remove _, RemoveGray _ ->
+                    decisions.logRefusal(caller, description, append(command));
+            case PurgeHistory _, TrimHistory _ ->
+                    decisions.logOutcome(caller, description, append(command));
+            case LimitCapacity _, CreateNamespace _, UpdateNamespace _, RemoveNamespace _ ->
+                    access.audit()
+                            .record(
+                                    caller,
+                                    description,
+                                    decisions.logOutcome(caller, description, append(command)));
+        };
+    }
+
+    /**
+     * Fails: {@code Unavailable} if memory is short; otherwise as the log and the command's
+     * outcome.
+     */
+    CompletionStage<Void> append(ConfigCommand command) {
+        return budget.admit(
+                command.bytes(),
+                () -> replacedBytes(command),
+                () -> OutcomeStages.ofConfig(log.append(command)).whenComplete((_, _) -> trim()));
+    }
+
+    /** Logs that a requested command is postponed, with the reason. */
+    void logPostponed(Caller caller, ConfigCommand command, String reason) {
+        decisions.logPostponed(caller, CommandFormatter.format(command), reason);
+    }
+
+    /**
+     * Completes once this node has applied everything that was committed before. Fails: as the log.
+     */
+    CompletionStage<Void> barrier() {
+        return log.barrier();
+    }
+
+    /** Returns how many bytes of a command only replace existing data. */
+    private long replacedBytes(ConfigCommand command) {
+        return switch (command) {
+            case Publish publish ->
+                    stateMachine
+                            .find(publish.key())
+                            .map(EncodedValue::value)
+                            .map(view -> replacedBytes(publish, view))
+                            .orElse(0L);
+            // Name and description are short, before and after.
+            case UpdateNamespace update -> isKnown(update.namespace()) ? update.bytes() : 0;
+            case CreateNamespace _,
+                    LimitCapacity _,
+                    Remove _,
+                    RemoveGray _,
+                    PurgeHistory _,
+                    TrimHistory _,
+                    RemoveNamespace _ ->
+                    0;
+        };
+    }
+
+    private boolean isKnown(Namespace namespace) {
+        return stateMachine.namespaces().stream()
+                .anyMatch(one -> one.namespace().equals(namespace));
+    }
+
+    /**
+     * Returns the size of the command without the growth that it causes. The author has no part in
+     * it.
+     */
+    private static long replacedBytes(Publish publish, ConfigView view) {
+        Optional<Long> growth =
+                publish.gray().isPresent()
+                        ? view.gray(publish.gray().get().name())
+                                .map(known -> growth(publish, known))
+                        : view.formal().map(known -> growth(publish, known));
+        return growth.map(more -> publish.bytes() - more).orElse(0L);
+    }
+
+    private static long growth(Publish publish, Configuration known) {
+        ConfigMetadata now = publish.metadata().mergedOver(known.metadata());
+        return publish.content().bytes()
+                + now.bytes()
+                - known.content().bytes()
+                - known.metadata().bytes();
+    }
+
+    private static long growth(Publish publish, GrayRelease known) {
+        return publish.content().bytes()
+                + publish.gray().map(GrayRelease.Rule::bytes).orElse(0L)
+                + MemorySize.of(publish.metadata().app().orElse(known.app()))
+                - known.content().bytes()
+                - known.rule().bytes()
+                - MemorySize.of(known.app());
+    }
+
+    private void trim() {
+        boolean tooMuch =
+                stateMachine.historyBytes() > historyRows()
+                        || stateMachine.historySize() > limits.historyContents();
+        if (tooMuch && trimming.compareAndSet(false, true)) {
+            TrimHistory trim =
+                    new TrimHistory(
+                            trimTarget(historyRows()),
+                            trimTarget(limits.historyContents()),
+                            runtime.millis());
+            var _ = log.append(trim).whenComplete((_, _) -> trimming.set(false));
+        }
+    }
+
+    private long historyRows() {
+        return Math.min(limits.historyRows(), memory.clusterLimits().history());
+    }
+
+    private static long trimTarget(long limit) {
+        return limit - limit / TRIM_SLACK;
+    }
+}

@@ -1,0 +1,55 @@
+package dev.pharos.server.service.config;
+
+import java.util.List;
+
+/** Pattern of SQL's LIKE, with {@code *} as another form of {@code %}. */
+final class LikePattern {
+    /** Text between the wildcards for any length; {@code _} in it matches any character. */
+    private final List<String> parts;
+
+    LikePattern(String pattern) {
+        this.parts = List.of(pattern.split("[*%]", -1));
+    }
+
+    boolean matches(String value) {
+        String first = parts.getFirst();
+        String last = parts.getLast();
+        if (parts.size() == 1) {
+            return value.length() == first.length() && isAt(value, 0, first);
+        }
+        int end = value.length() - last.length();
+        if (end < first.length() || !isAt(value, 0, first) || !isAt(value, end, last)) {
+            return false;
+        }
+        int from = first.length();
+        for (int i = 1; i < parts.size() - 1; i++) {
+            int at = find(value, from, end, parts.get(i));
+            if (at < 0) {
+                return false;
+            }
+            from = at + parts.get(i).length();
+        }
+        return true;
+    }
+
+    private static int find(String value, int from, int end, String part) {
+        if (part.indexOf('_') < 0) {
+            return value.indexOf(part, from, end);
+        }
+        for (int at = from; at <= end - part.length(); at++) {
+            if (isAt(value, at, part)) {
+                return at;
+            }
+        }
+        return -1;
+    }
+
+    private static boolean isAt(String value, int at, String part) {
+        for (int i = 0; i < part.length(); i++) {
+            if (part.charAt(i) != '_' && part.charAt(i) != value.charAt(at + i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,357 @@
+package dev.pharos.server.service.mcp;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.core.model.ClientId;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.OutcomeStages;
+import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.mcp.McpSpecification.Endpoints;
+import dev.pharos.server.service.mcp.McpStore.VersionKey;
+import dev.pharos.server.service.mcp.McpVersionWriter.Change;
+import dev.pharos.server.service.naming.InstanceService;
+import dev.pharos.server.service.naming.ServiceCatalogService;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.NodeRuntime;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Registry of MCP servers, which are kept as configurations.
+ *
+ * <p>Fails: every stage with {@code FaultException}; methods that return none throw it. Thread:
+ * any; never blocks.
+ */
+public final class McpService {
+    private static final String SERVER = "MCP server";
+    private static final String VERSION = "MCP version";
+
+    private final ConfigService configs;
+    private final McpStore store;
+    private final McpEndpointService endpoints;
+    private final McpVersionWriter writer;
+
+    /** Names a server by its id, or by its name if the id is absent. */
+    public record Reference(Namespace namespace, Optional<String> id, Optional<String> name) {
+        /** Names a server by its name. */
+        public static Reference named(Namespace namespace, String name) {
+            return new Reference(namespace, Optional.empty(), Optional.of(name));
+        }
+
+        @Override
+        public String toString() {
+            return id.or(() -> name).orElse("");
+        }
+    }
+
+    /**
+     * Version to be published.
+     *
+     * @param id that a new server gets; absent: it follows from the name
+     * @param tools JSON object with its tools; absent: an existing version keeps those it has
+     * @param resources JSON object with its resources; absent: as for the tools
+     * @param address where the server is; absent if it registers itself, or with another service
+     */
+    public record Publication(
+            Optional<String> id,
+            McpSpecification specification,
+            Optional<String> tools,
+            Optional<String> resources,
+            Optional<Instance.Address> address) {}
+
+    /**
+     * Version as clients see it.
+     *
+     * @param instances returns those of a service that clients can use
+     */
+    public record Detail(
+            Namespace namespace,
+            McpServer server,
+            McpSpecification specification,
+            Optional<String> tools,
+            Optional<String> resources,
+            Function<Endpoints, List<Instance>> instances) {}
+
+    /** Connection of a client that offers MCP servers. */
+    public record Connection(Caller caller, ClientId id) {}
+
+    public McpService(
+            NodeRuntime runtime,
+            AccessControl access,
+            ConfigService configs,
+            InstanceService instances,
+            ServiceCatalogService catalog,
+            McpFormat format) {
+        this.configs = configs;
+        this.store = new McpStore(configs, format);
+        this.endpoints = new McpEndpointService(instances, catalog);
+        this.writer = new McpVersionWriter(runtime, access, store, endpoints);
+    }
+
+    /** Returns the servers of a namespace whose names match, in the order of their creation. */
+    public List<McpServer> servers(Caller caller, Namespace namespace, Predicate<String> names) {
+        return store.servers(caller, namespace).stream()
+                .filter(server -> names.test(server.name()))
+                .toList();
+    }
+
+    /**
+     * Returns a version; the latest if none is named.
+     *
+     * <p>Fails: {@code NotFound}.
+     */
+    public Detail detail(Caller caller, Reference reference, Optional<String> version) {
+        McpServer server = require(caller, reference);
+        VersionKey key =
+                new VersionKey(reference.namespace(), server.id(), version.orElse(server.latest()));
+        McpSpecification specification =
+                server.version(key.number())
+                        .flatMap(_ -> store.specification(caller, key))
+                        .orElseThrow(() -> missing(server, key.number()));
+        return new Detail(
+                key.namespace(),
+                server,
+                specification,
+                specification
+                        .toolsId()
+                        .flatMap(id -> store.find(caller, key.tools(id)))
+                        .map(config -> config.content().text()),
+                specification
+                        .resourcesId()
+                        .flatMap(id -> store.find(caller, key.resources(id)))
+                        .map(config -> config.content().text()),
+                service -> endpoints.usable(caller, service));
+    }
+
+    /**
+     * Creates a server with its first version, and returns its id.
+     *
+     * <p>Fails: {@code FailedPrecondition} if there is one with this name.
+     */
+    public CompletionStage<String> create(
+            Caller caller, Namespace namespace, Publication publication) {
+        return configs.catchUp()
+                .thenCompose(
+                        _ -> {
+                            String name = publication.specification().name();
+                            String number = publication.specification().number();
+                            Optional<McpServer> known =
+                                    find(caller, Reference.named(namespace, name));
+                            boolean isOther =
+                                    known.isPresent() && known.get().version(number).isEmpty();
+                            return isOther
+                                    ? refused(SERVER, name, "it exists; update it instead")
+                                    : release(caller, namespace, known, publication);
+                        });
+    }
+
+    /**
+     * Publishes a new version as the latest one, and returns the id of the server, which is created
+     * if it does not exist.
+     *
+     * <p>Fails: {@code FailedPrecondition} if the version exists.
+     */
+    public CompletionStage<String> release(
+            Caller caller, Namespace namespace, Publication publication) {
+        String name = publication.specification().name();
+        return configs.catchUp()
+                .thenCompose(
+                        _ ->
+                                release(
+                                        caller,
+                                        namespace,
+                                        find(caller, Reference.named(namespace, name)),
+                                        publication));
+    }
+
+    private CompletionStage<String> release(
+            Caller caller,
+            Namespace namespace,
+            Optional<McpServer> known,
+            Publication publication) {
+        McpSpecification released = publication.specification();
+        String id =
+                known.map(McpServer::id)
+                        .or(publication::id)
+                        .orElseGet(() -> newId(namespace, released.name()));
+        McpVersionWriter.requireName(store.server(caller, namespace, id), released.name());
+        if (known.flatMap(server -> server.version(released.number())).isPresent()) {
+            return refused(VERSION, released.title(), "it exists");
+        }
+        VersionKey key = new VersionKey(namespace, id, released.number());
+        return writer.publish(new Change(caller, key, publication, false, true)).thenApply(_ -> id);
+    }
+
+    /**
+     * Changes a version, or adds it if it does not exist.
+     *
+     * <p>Fails: {@code NotFound} if the server does not exist; {@code FailedPrecondition} if
+     * another request publishes the same version now.
+     */
+    public CompletionStage<Void> update(
+            Caller caller, Reference reference, Publication publication, boolean isLatest) {
+        return configs.catchUp()
+                .thenCompose(
+                        _ ->
+                                writer.publish(
+                                        update(
+                                                caller,
+                                                reference.namespace(),
+                                                require(caller, reference),
+                                                publication,
+                                                isLatest)));
+    }
+
+    private static Change update(
+            Caller caller,
+            Namespace namespace,
+            McpServer server,
+            Publication publication,
+            boolean isLatest) {
+        McpSpecification sent = publication.specification();
+        if (!sent.name().equals(server.name())) {
+            throw new FaultException(new Fault.Invalid("name", sent.name(), server.name()));
+        }
+        VersionKey key = new VersionKey(namespace, server.id(), sent.number());
+        boolean isListed = server.version(sent.number()).isPresent();
+        return new Change(caller, key, publication, isListed, isLatest);
+    }
+
+    /**
+     * Removes a version, or the server with all versions if none is named.
+     *
+     * <p>Fails: {@code NotFound}.
+     */
+    public CompletionStage<Void> remove(
+            Caller caller, Reference reference, Optional<String> version) {
+        return configs.catchUp()
+                .thenCompose(
+                        _ -> {
+                            McpServer server = require(caller, reference);
+                            return version.isPresent()
+                                    ? removeVersion(caller, reference, server, version.get())
+                                    : removeAll(caller, reference, server);
+                        });
+    }
+
+    private CompletionStage<Void> removeVersion(
+            Caller caller, Reference reference, McpServer server, String version) {
+        if (server.version(version).isEmpty()) {
+            throw missing(server, version);
+        }
+        VersionKey key = new VersionKey(reference.namespace(), server.id(), version);
+        writer.requireWrite(caller, key);
+        return store.changeList(
+                        caller,
+                        key,
+                        known ->
+                                known.flatMap(one -> one.without(version))
+                                        .map(left -> describe(caller, key, left)))
+                .thenCompose(_ -> writer.remove(caller, server.name(), key));
+    }
+
+    /** Describes a server by its latest version, which may have changed. */
+    private McpServer describe(Caller caller, VersionKey removed, McpServer server) {
+        VersionKey latest = new VersionKey(removed.namespace(), server.id(), server.latest());
+        return store.specification(caller, latest)
+                .map(version -> server.with(version, true))
+                .orElse(server);
+    }
+
+    private CompletionStage<Void> removeAll(Caller caller, Reference reference, McpServer server) {
+        List<VersionKey> versions =
+                server.versions().stream()
+                        .map(
+                                one ->
+                                        new VersionKey(
+                                                reference.namespace(), server.id(), one.number()))
+                        .toList();
+        versions.forEach(key -> writer.requireWrite(caller, key));
+        CompletionStage<Void> done =
+                store.changeList(caller, versions.getFirst(), _ -> Optional.empty());
+        for (VersionKey key : versions) {
+            done = done.thenCompose(_ -> writer.remove(caller, server.name(), key));
+        }
+        return done;
+    }
+
+    /**
+     * Registers the address of a client for a version, or for the latest if none is named.
+     *
+     * <p>Fails: {@code NotFound}, also if clients start the server themselves.
+     */
+    public CompletionStage<Void> register(
+            Connection connection,
+            Reference reference,
+            Optional<String> version,
+            Instance.Address address) {
+        McpSpecification offered = detail(connection.caller(), reference, version).specification();
+        return offered.endpoints().isPresent()
+                ? endpoints.register(connection, offered.endpoints().get(), address)
+                : OutcomeStages.refused(
+                        new Fault.NotFound(
+                                "service for endpoints of MCP version", offered.title()));
+    }
+
+    /** Deregisters the address of a client for all versions; no effect if it is not registered. */
+    public CompletionStage<Void> deregister(
+            Connection connection, Reference reference, Instance.Address address) {
+        CompletionStage<Void> done = CompletableFuture.completedStage(null);
+        Optional<McpServer> server = find(connection.caller(), reference);
+        for (McpServer.Version version : server.map(McpServer::versions).orElse(List.of())) {
+            VersionKey key =
+                    new VersionKey(reference.namespace(), server.get().id(), version.number());
+            Optional<Endpoints> offered =
+                    store.specification(connection.caller(), key)
+                            .flatMap(McpSpecification::endpoints);
+            if (offered.isPresent()) {
+                done =
+                        done.thenCompose(
+                                _ -> endpoints.deregister(connection, offered.get(), address));
+            }
+        }
+        return done;
+    }
+
+    private McpServer require(Caller caller, Reference reference) {
+        return find(caller, reference)
+                .orElseThrow(
+                        () -> new FaultException(new Fault.NotFound(SERVER, reference.toString())));
+    }
+
+    private Optional<McpServer> find(Caller caller, Reference reference) {
+        Namespace namespace = reference.namespace();
+        if (reference.id().isPresent()) {
+            return store.server(caller, namespace, reference.id().get());
+        }
+        String name = reference.name().orElse("");
+        return store.server(caller, namespace, newId(namespace, name))
+                .filter(server -> server.name().equals(name))
+                .or(() -> servers(caller, namespace, name::equals).stream().findFirst());
+    }
+
+    /**
+     * Returns the id of a new server. It follows from the name, so that two requests cannot create
+     * two servers with the same one.
+     */
+    private static String newId(Namespace namespace, String name) {
+        return UUID.nameUUIDFromBytes((namespace.id() + '/' + name).getBytes(UTF_8)).toString();
+    }
+
+    private static <T> CompletionStage<T> refused(String kind, String name, String reason) {
+        return OutcomeStages.refused(new Fault.FailedPrecondition(kind, name, reason));
+    }
+
+    private static FaultException missing(McpServer server, String version) {
+        return new FaultException(new Fault.NotFound(VERSION, version + " of " + server.name()));
+    }
+}

@@ -1,0 +1,5 @@
+/** The use cases of MCP servers, which are kept as configurations and services. */
+@NullMarked
+package dev.pharos.server.service.mcp;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,101 @@
+package dev.pharos.server.service.memory;
+
+import dev.pharos.server.spi.Findings;
+import java.util.function.LongSupplier;
+
+/**
+ * Memory usage of one kind of state. Reports a finding while the memory is nearly full, so that
+ * operators can act before changes are refused.
+ *
+ * <p>Unit: bytes. Thread: any; never blocks.
+ */
+public final class MemoryGauge {
+    static final String NEARLY_FULL = "memory-nearly-full";
+
+    /** Two thresholds, so that the finding does not flap. */
+    private static final int BEGIN_PERCENT = 80;
+
+    private static final int END_PERCENT = 70;
+    private static final int MEGABYTE_SHIFT = 20;
+
+    private final Findings findings;
+    private final Kind kind;
+    private final LongSupplier used;
+    private final LongSupplier limit;
+    private volatile boolean nearlyFull;
+
+    /**
+     * Kind of state.
+     *
+     * @param name the label of the metric
+     * @param description the description in error messages
+     * @param key the setting with its limit
+     */
+    public record Kind(String name, String description, String key) {}
+
+    MemoryGauge(Findings findings, Kind kind, LongSupplier used, LongSupplier limit) {
+        this.findings = findings;
+        this.kind = kind;
+        this.used = used;
+        this.limit = limit;
+    }
+
+    /** Returns the label of the metric. */
+    public String name() {
+        return kind.name();
+    }
+
+    public long used() {
+        return used.getAsLong();
+    }
+
+    public long limit() {
+        return limit.getAsLong();
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    /** Returns whether usage exceeds this percentage of the limit. */
+    public boolean isAbove(int percent) {
+        return used() > limit() / 100 * percent;
+    }
+
+    /** Reports or withdraws the finding if usage has crossed a threshold. */
+    void check() {
+        if (isAbove(nearlyFull ? END_PERCENT : BEGIN_PERCENT) != nearlyFull) {
+            updateFinding();
+        }
+    }
+
+    private synchronized void updateFinding() {
+        boolean now = isAbove(nearlyFull ? END_PERCENT : BEGIN_PERCENT);
+        if (now == nearlyFull) {
+            return;
+        }
+        nearlyFull = now;
+        if (now) {
+            findings.report(
+                    new Findings.Finding(
+                            NEARLY_FULL,
+                            kind.description(),
+                            "more than %d %% of the %s for them are in use (%s); changes that do"
+                                            .formatted(BEGIN_PERCENT, format(limit()), kind.key())
+                                    + " not fit will be refused",
+                            "remove some, or give the node a larger heap (JVM_XMX); in a cluster,"
+                                    + " each node: the smallest one counts"));
+        } else {
+            findings.withdraw(NEARLY_FULL, kind.description());
+        }
+    }
+
+    public static String format(long bytes) {
+        if (bytes < 1 << 10) {
+            return bytes + " bytes";
+        }
+        return bytes >> MEGABYTE_SHIFT < 10
+                ? (bytes >> 10) + " KB"
+                : (bytes >> MEGABYTE_SHIFT) + " MB";
+    }
+}

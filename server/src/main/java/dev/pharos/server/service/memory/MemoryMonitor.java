@@ -1,0 +1,81 @@
+package dev.pharos.server.service.memory;
+
+import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.push.PushSettings;
+import dev.pharos.server.spi.Findings;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.StateMemoryLimits;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Gauges of all state with a memory limit.
+ *
+ * <p>State that is replicated to all nodes is limited by the smallest node of the cluster, which
+ * would otherwise run out of memory by changes that the others accept.
+ *
+ * <p>Thread: any; never blocks.
+ */
+public final class MemoryMonitor {
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+    private final Findings findings;
+    private final Supplier<StateMemoryLimits> clusterLimits;
+    private final List<MemoryGauge> gauges = new CopyOnWriteArrayList<>();
+    private final List<Runnable> checks = new CopyOnWriteArrayList<>();
+
+    /** {@code clusterLimits} returns the lowest limits among the other nodes of the cluster. */
+    public MemoryMonitor(Findings findings, Supplier<StateMemoryLimits> clusterLimits) {
+        this.findings = findings;
+        this.clusterLimits = clusterLimits;
+    }
+
+    /** Checks the gauges once a second from now on. */
+    public void start(NodeRuntime runtime) {
+        runtime.after(
+                CHECK_INTERVAL,
+                runtime.tasks(),
+                () -> {
+                    checks.forEach(Runnable::run);
+                    start(runtime);
+                });
+    }
+
+    /** Returns the gauges of all kinds of state. */
+    public List<MemoryGauge> gauges() {
+        return List.copyOf(gauges);
+    }
+
+    /** Adds the gauge of subscriptions and listeners. */
+    public void addSubscriptions(PushDispatcher dispatcher, PushSettings.Memory limit) {
+        var _ =
+                addGauge(
+                        new MemoryGauge.Kind(
+                                "subscriptions", "subscriptions and listeners", limit.key()),
+                        dispatcher::bytes,
+                        limit::max);
+    }
+
+    public MemoryGauge addGauge(MemoryGauge.Kind kind, LongSupplier used, LongSupplier limit) {
+        MemoryGauge gauge = new MemoryGauge(findings, kind, used, limit);
+        gauges.add(gauge);
+        addCheck(gauge::check);
+        return gauge;
+    }
+
+    /** Runs {@code more} with each check of the gauges. */
+    public void addCheck(Runnable more) {
+        checks.add(more);
+    }
+
+    public Findings findings() {
+        return findings;
+    }
+
+    public StateMemoryLimits clusterLimits() {
+        return clusterLimits.get();
+    }
+}

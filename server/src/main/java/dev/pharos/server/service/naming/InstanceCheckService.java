@@ -1,0 +1,93 @@
+package dev.pharos.server.service.naming;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.InstanceCluster;
+import dev.pharos.server.spi.AllowedNetworks;
+import dev.pharos.server.spi.Prober;
+import dev.pharos.server.state.NamingStateMachine;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Tells how the health of an instance comes about. Only the leader knows the results of the regular
+ * checks, so this node checks an unhealthy instance itself to find the cause.
+ *
+ * <p>Fails: never. Thread: any; never blocks.
+ */
+public final class InstanceCheckService {
+    private static final Duration DEADLINE = Duration.ofMillis(500);
+
+    private final NamingStateMachine stateMachine;
+    private final Prober prober;
+    private final AllowedNetworks allowed;
+
+    /** What decides the health of an instance, or what a check finds now. */
+    public enum Status {
+        /** It is ephemeral, and reports itself. */
+        SELF_REPORTED,
+        /** Its cluster has no health check, or checks are switched off. */
+        NOT_CHECKED,
+        /** Its address is outside the allowed networks. */
+        NOT_ALLOWED,
+        ALIVE,
+        NO_RESPONSE,
+        REFUSED
+    }
+
+    /** {@code unhealthySinceMillis} is absent if this node has not seen the instance fail. */
+    public record Check(Status status, Optional<Long> unhealthySinceMillis) {}
+
+    public InstanceCheckService(
+            NamingStateMachine stateMachine, Prober prober, AllowedNetworks allowed) {
+        this.stateMachine = stateMachine;
+        this.prober = prober;
+        this.allowed = allowed;
+    }
+
+    public CompletionStage<Check> check(
+            ServiceName service, InstanceCluster cluster, Instance instance) {
+        Optional<Long> since = stateMachine.unhealthySince(service, instance.address());
+        return status(cluster, instance).thenApply(status -> new Check(status, since));
+    }
+
+    private CompletionStage<Status> status(InstanceCluster cluster, Instance instance) {
+        if (instance.ephemeral()) {
+            return completedStage(Status.SELF_REPORTED);
+        }
+        if (!stateMachine.settings().healthChecks().enabled()
+                || cluster.checker().type().equals(InstanceCluster.HealthChecker.NONE.type())) {
+            return completedStage(Status.NOT_CHECKED);
+        }
+        Optional<InetAddress> address = literal(instance.ip());
+        if (address.isPresent() && !allowed.contains(address.get())) {
+            return completedStage(Status.NOT_ALLOWED);
+        }
+        if (address.isPresent() && instance.healthy()) {
+            return completedStage(Status.ALIVE);
+        }
+        int port = cluster.useInstancePort() ? instance.port() : cluster.checkPort();
+        return prober.probe(cluster.checker(), instance.ip(), port, DEADLINE)
+                .thenApply(
+                        result ->
+                                switch (result) {
+                                    case ALIVE -> Status.ALIVE;
+                                    case NO_RESPONSE -> Status.NO_RESPONSE;
+                                    case REFUSED -> Status.REFUSED;
+                                    case NOT_ALLOWED -> Status.NOT_ALLOWED;
+                                });
+    }
+
+    /** Returns nothing for the name of a host, which only a check resolves. */
+    private static Optional<InetAddress> literal(String ip) {
+        try {
+            return Optional.of(InetAddress.ofLiteral(ip));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,485 @@
+package dev.pharos.server.service.naming;
+
+import dev.pharos.core.model.ClientId;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.EphemeralCommand.Deregister;
+import dev.pharos.core.naming.EphemeralCommand.Disconnect;
+import dev.pharos.core.naming.EphemeralCommand.Register;
+import dev.pharos.core.naming.EphemeralCommand.Renew;
+import dev.pharos.core.naming.HeartbeatPolicy;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.NamingValidator;
+import dev.pharos.core.naming.PersistentCommand.AdjustOverride;
+import dev.pharos.core.naming.PersistentCommand.Persist;
+import dev.pharos.core.naming.PersistentCommand.Unpersist;
+import dev.pharos.core.naming.PublishedService;
+import dev.pharos.core.naming.ServiceView;
+import dev.pharos.server.service.OutcomeStages;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.ServiceList;
+import dev.pharos.server.state.NamingStateMachine;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Registers, renews and deregisters instances for all client protocols. The only place that checks
+ * names and limits and adds the time to a command.
+ *
+ * <p>Fails: every stage with {@code FaultException}. Thread: any; never blocks.
+ */
+public final class InstanceService {
+    private static final Duration DISCONNECT_RETRY_DELAY = Duration.ofMillis(200);
+
+    /** Instances that one client registers for a service. */
+    private record RegistrationRequest(
+            ClientId client, List<Instance> instances, boolean sendsHeartbeats) {}
+
+    private final NodeRuntime runtime;
+    private final NamingValidator validator;
+    private final NamingWriter writer;
+    private final NamingStateMachine stateMachine;
+    private final InstanceIdGenerator ids;
+    private final Set<ClientId> connections = ConcurrentHashMap.newKeySet();
+    private volatile boolean ignoresDisconnects;
+
+    public InstanceService(
+            NodeRuntime runtime,
+            NamingValidator validator,
+            NamingWriter writer,
+            NamingStateMachine stateMachine) {
+        this.runtime = runtime;
+        this.validator = validator;
+        this.writer = writer;
+        this.stateMachine = stateMachine;
+        this.ids = new InstanceIdGenerator(runtime, stateMachine);
+    }
+
+    /** Registers an instance. An ephemeral one needs heartbeats from now on. */
+    public CompletionStage<Void> register(Caller caller, ServiceName service, Instance instance) {
+        writer.access().requireWrite(caller, service);
+        if (!instance.ephemeral()) {
+            return persist(caller, service, instance);
+        }
+        ClientId client = ClientId.address(instance.ip(), instance.port(), true);
+        return register(caller, service, new RegistrationRequest(client, List.of(instance), true));
+    }
+
+    /**
+     * Registers a persistent instance for a client of Nacos 2.x or 3.x. Like servers of those
+     * generations, refuses it if the service has only ephemeral instances. docs/decisions/0012
+     * describes the rules for HTTP.
+     */
+    public CompletionStage<Void> registerPersistent(
+            Caller caller, ServiceName service, Instance instance) {
+        writer.access().requireWrite(caller, service);
+        boolean isAllowed =
+                stateMachine
+                        .find(service)
+                        .map(view -> view.value().instances())
+                        .filter(known -> known.stream().allMatch(Instance::ephemeral))
+                        .filter(known -> !known.isEmpty())
+                        .isEmpty();
+        return isAllowed
+                ? persist(caller, service, instance)
+                : OutcomeStages.refused(
+                        new Fault.FailedPrecondition(
+                                "service",
+                                service.grouped(),
+                                "its instances are ephemeral (expected: an ephemeral instance)"));
+    }
+
+    /**
+     * Registers all instances of a connection for a service, in place of its earlier ones. They are
+     * removed when the connection ends.
+     */
+    public CompletionStage<Void> register(
+            Caller caller, ServiceName service, ClientId connection, List<Instance> instances) {
+        writer.access().requireWrite(caller, service);
+        return register(caller, service, new RegistrationRequest(connection, instances, false));
+    }
+
+    /**
+     * Overrides enabled state, weight and metadata of an address, even if no instance is registered
+     * there. For a caller that is not an SDK, registers a missing instance, unless the update
+     * disables it.
+     *
+     * <p>Fails: {@code NotFound} if the service does not exist and the caller is an SDK, which has
+     * to register first. Source: Nacos 2.5.1 for SDKs, 1.1.3 for other callers (golden
+     * 10-naming-v1-instance/upd-*).
+     *
+     * @param setsEnabled whether the request contains the enabled state. If not, an earlier
+     *     override stays in force; and the request of a caller that is not an SDK is a repeated
+     *     registration, which counts as a heartbeat
+     */
+    public CompletionStage<Void> update(
+            Caller caller, ServiceName service, Instance instance, boolean setsEnabled) {
+        writer.access().requireWrite(caller, service);
+        if (caller.isSdk()) {
+            return override(caller, service, instance, setsEnabled);
+        }
+        Optional<Instance> current =
+                findCurrent(service, instance)
+                        .filter(one -> instance.ephemeral() || !one.ephemeral());
+        if (current.isPresent() && !setsEnabled) {
+            renew(service, current.get());
+            if (changesNothing(instance, current.get())) {
+                return CompletableFuture.completedStage(null);
+            }
+        }
+        if (current.isPresent() || !instance.enabled()) {
+            return overrideAddress(caller, service, instance, setsEnabled);
+        }
+        // An earlier override of this address could disable the new instance.
+        return register(caller, service, instance)
+                .thenCompose(
+                        _ ->
+                                !setsEnabled || isEnabled(service, instance)
+                                        ? CompletableFuture.completedStage(null)
+                                        : overrideAddress(caller, service, instance, true));
+    }
+
+    /**
+     * Changes enabled, weight and metadata at an address, whether or not an instance is there; the
+     * change applies to one that registers later.
+     *
+     * <p>Fails: {@code NotFound} if the service does not exist.
+     */
+    public CompletionStage<Void> override(
+            Caller caller, ServiceName service, Instance instance, boolean setsEnabled) {
+        writer.access().requireWrite(caller, service);
+        return stateMachine.findConclusively(service).isEmpty()
+                ? OutcomeStages.refused(new Fault.NotFound("service", service.grouped()))
+                : overrideAddress(caller, service, instance, setsEnabled);
+    }
+
+    private CompletionStage<Void> overrideAddress(
+            Caller caller, ServiceName service, Instance instance, boolean setsEnabled) {
+        Optional<Fault> fault = validator.service(service).or(() -> check(caller, instance));
+        if (fault.isPresent()) {
+            return OutcomeStages.refused(fault.get());
+        }
+        return writer.append(
+                caller,
+                new AdjustOverride(
+                        service,
+                        instance.address(),
+                        setsEnabled ? Optional.of(instance.enabled()) : Optional.empty(),
+                        Optional.of(instance.weight()),
+                        Optional.of(instance.metadata())));
+    }
+
+    /** Without this check, each heartbeat of such a caller would write to the replicated log. */
+    private static boolean changesNothing(Instance update, Instance known) {
+        return update.weight() == known.weight()
+                && known.metadata().entrySet().containsAll(update.metadata().entrySet());
+    }
+
+    private boolean isEnabled(ServiceName service, Instance instance) {
+        return findCurrent(service, instance).map(Instance::enabled).orElse(true);
+    }
+
+    /**
+     * Renews the ephemeral instance at this address, if there is one; a persistent one may hide it.
+     */
+    private void renew(ServiceName service, Instance known) {
+        ClientId client = ClientId.address(known.ip(), known.port(), true);
+        writer.append(new Renew(service, client, runtime.steadyMillis()));
+    }
+
+    private Optional<Instance> findCurrent(ServiceName service, Instance instance) {
+        return stateMachine.find(service).flatMap(view -> view.value().find(instance.address()));
+    }
+
+    /** Changes the given parts of an instance's override, and keeps the others. */
+    public CompletionStage<Void> adjust(Caller caller, AdjustOverride adjustOverride) {
+        writer.access().requireWrite(caller, adjustOverride.service());
+        Instance.Address target = adjustOverride.target();
+        Optional<Instance> known =
+                stateMachine
+                        .findConclusively(adjustOverride.service())
+                        .flatMap(view -> view.value().find(target));
+        if (known.isEmpty()) {
+            return OutcomeStages.refused(
+                    new Fault.NotFound("instance", target.ip() + ":" + target.port()));
+        }
+        Optional<Fault> fault =
+                validator.addedMetadata(
+                        known.get()
+                                .withWeight(adjustOverride.weight().orElse(known.get().weight())),
+                        adjustOverride.metadata().orElseGet(TreeMap::new));
+        return fault.isPresent()
+                ? OutcomeStages.refused(fault.get())
+                : writer.append(caller, adjustOverride);
+    }
+
+    /** Deregisters the instance at an address; no effect if there is none. */
+    public CompletionStage<Void> deregister(
+            Caller caller, ServiceName service, String ip, int port, boolean isEphemeral) {
+        writer.access().requireWrite(caller, service);
+        if (!isEphemeral) {
+            return writer.append(caller, new Unpersist(service, ip, port));
+        }
+        ClientId client = ClientId.address(ip, port, true);
+        return writer.append(caller, new Deregister(service, client, runtime.steadyMillis()));
+    }
+
+    /**
+     * Deregisters the instances of a connection for a service; no effect if there are none.
+     *
+     * @param addresses addresses that an earlier connection of the same client may have registered
+     *     before a restart
+     */
+    public CompletionStage<Void> deregister(
+            Caller caller,
+            ServiceName service,
+            ClientId connection,
+            List<Instance.Address> addresses) {
+        writer.access().requireWrite(caller, service);
+        return writer.append(
+                caller, new Deregister(service, connection, addresses, runtime.steadyMillis()));
+    }
+
+    /** Allows a connection to register and subscribe. */
+    public void connect(ClientId connection) {
+        connections.add(connection);
+    }
+
+    /** Returns the number of connections that may register and subscribe. */
+    public int connectionCount() {
+        return connections.size();
+    }
+
+    /** Returns the number of addresses that send heartbeats. */
+    public CompletionStage<Integer> heartbeatClients() {
+        return stateMachine.heartbeatClients();
+    }
+
+    /** Returns the wall-clock time at which a client was last heard of. Unit: milliseconds. */
+    public long heardAt(PublishedService published) {
+        return runtime.millis() - runtime.steadyMillis() + published.heardMillis();
+    }
+
+    /**
+     * Returns what each client has registered. Each address of persistent instances counts as a
+     * client of its own.
+     */
+    public CompletionStage<List<PublishedService>> published() {
+        return stateMachine
+                .published()
+                .thenApply(
+                        ephemeral ->
+                                Stream.concat(ephemeral.stream(), persistent().stream()).toList());
+    }
+
+    private List<PublishedService> persistent() {
+        List<PublishedService> published = new ArrayList<>();
+        for (EncodedValue<ServiceView> view : stateMachine.services()) {
+            for (Instance instance : view.value().instances()) {
+                if (!instance.ephemeral()) {
+                    ClientId client = ClientId.address(instance.ip(), instance.port(), false);
+                    ServiceName service = view.value().name();
+                    published.add(new PublishedService(client, service, List.of(instance), 0));
+                }
+            }
+        }
+        return published;
+    }
+
+    /** Returns the connections that may register and subscribe. */
+    public Set<ClientId> connections() {
+        return Set.copyOf(connections);
+    }
+
+    /** Stops removing the instances of connections that end, because this node is shutting down. */
+    public void ignoreDisconnects() {
+        ignoresDisconnects = true;
+    }
+
+    /**
+     * Removes the instances of an ended connection. Retries until that succeeds, because no client
+     * would repeat it.
+     */
+    public void disconnect(ClientId connection) {
+        connections.remove(connection);
+        if (ignoresDisconnects) {
+            return;
+        }
+        var _ =
+                writer.append(new Disconnect(connection, runtime.steadyMillis()))
+                        .whenComplete(
+                                (_, failure) -> {
+                                    if (failure != null) {
+                                        runtime.after(
+                                                DISCONNECT_RETRY_DELAY,
+                                                runtime.tasks(),
+                                                () -> disconnect(connection));
+                                    }
+                                });
+    }
+
+    /**
+     * Answers a heartbeat at once from the current view. Only a heartbeat that registers an unknown
+     * instance waits for the registration.
+     */
+    public CompletionStage<HeartbeatRequest.Response> heartbeat(
+            Caller caller, ServiceName service, HeartbeatRequest heartbeat) {
+        writer.access().requireWrite(caller, service);
+        Optional<Instance> known =
+                stateMachine.find(service).flatMap(view -> findRenewed(view, heartbeat));
+        if (known.isPresent()) {
+            renew(service, known.get());
+            return CompletableFuture.completedStage(answer(true, known));
+        }
+        if (heartbeat.instance().isEmpty()) {
+            return CompletableFuture.completedStage(answer(false, known));
+        }
+        return register(caller, service, heartbeat.instance().get())
+                .thenApply(_ -> answer(true, heartbeat.instance()));
+    }
+
+    /**
+     * Finds the instance that a heartbeat renews, in any cluster: a client has only one ephemeral
+     * instance at an address, and some clients do not send the cluster in heartbeats.
+     */
+    private static Optional<Instance> findRenewed(
+            EncodedValue<ServiceView> view, HeartbeatRequest heartbeat) {
+        return view.value()
+                .find(heartbeat.address())
+                .or(
+                        () ->
+                                view.value()
+                                        .instances()
+                                        .findEphemeral(
+                                                heartbeat.address().ip(),
+                                                heartbeat.address().port()));
+    }
+
+    void requireRead(Caller caller, ServiceName service) {
+        writer.access().requireRead(caller, service);
+    }
+
+    /** Returns the current view on this node, for subscribers. */
+    public EncodedValue<ServiceView> localView(ServiceName service) {
+        return orEmpty(service, stateMachine.find(service));
+    }
+
+    /** Returns the current instance list on this node, to be sent to one client at once. */
+    public ServiceList list(ServiceName service) {
+        return stateMachine.list(service);
+    }
+
+    /**
+     * Returns the current view; an empty one if the service does not exist.
+     *
+     * <p>Fails: {@code FaultException}, thrown while this node may lack instances of the service.
+     */
+    public EncodedValue<ServiceView> view(Caller caller, ServiceName service) {
+        writer.access().requireRead(caller, service);
+        return view(service);
+    }
+
+    /** As {@link #view(Caller, ServiceName)}, for a caller whose right was checked. */
+    EncodedValue<ServiceView> view(ServiceName service) {
+        return orEmpty(service, stateMachine.findConclusively(service));
+    }
+
+    private EncodedValue<ServiceView> orEmpty(
+            ServiceName service, Optional<EncodedValue<ServiceView>> known) {
+        return known.isPresent() ? known.get() : new EncodedValue<>(ServiceView.empty(service));
+    }
+
+    /** Returns whether the name is valid. */
+    public boolean isValidName(ServiceName service) {
+        return validator.service(service).isEmpty();
+    }
+
+    /**
+     * Returns the current instance list for a client that selects clusters; an empty one if the
+     * service does not exist. Callers that are not SDKs may send invalid cluster names, which match
+     * no instance.
+     *
+     * <p>Fails: {@link FaultException} with {@code Invalid} or {@code TooLarge}, and as {@link
+     * #view}.
+     */
+    public ServiceList query(Caller caller, ServiceName service, String clusters) {
+        writer.access().requireRead(caller, service);
+        Optional<Fault> fault =
+                validator
+                        .service(service)
+                        .or(
+                                () ->
+                                        validator
+                                                .clusterList(clusters)
+                                                .filter(f -> caller.isSdk() || !isInvalid(f)));
+        if (fault.isPresent()) {
+            throw new FaultException(fault.get());
+        }
+        var _ = view(service);
+        return list(service);
+    }
+
+    private static boolean isInvalid(Fault fault) {
+        return fault instanceof Fault.Invalid;
+    }
+
+    /** Returns the current view; empty if the service does not exist. Fails: as {@link #view}. */
+    public Optional<EncodedValue<ServiceView>> find(Caller caller, ServiceName service) {
+        writer.access().requireRead(caller, service);
+        return stateMachine.findConclusively(service);
+    }
+
+    private static HeartbeatRequest.Response answer(boolean known, Optional<Instance> instance) {
+        OptionalLong interval =
+                instance.map(Instance::metadata)
+                        .filter(metadata -> metadata.containsKey(HeartbeatPolicy.INTERVAL_KEY))
+                        .map(
+                                metadata ->
+                                        OptionalLong.of(
+                                                HeartbeatPolicy.of(metadata).intervalMillis()))
+                        .orElse(OptionalLong.empty());
+        return new HeartbeatRequest.Response(known, interval);
+    }
+
+    private CompletionStage<Void> register(
+            Caller caller, ServiceName service, RegistrationRequest registrationRequest) {
+        Optional<Fault> fault = validator.service(service);
+        for (Instance instance : registrationRequest.instances()) {
+            fault = fault.or(() -> check(caller, instance));
+        }
+        if (fault.isPresent()) {
+            return OutcomeStages.refused(fault.get());
+        }
+        return writer.append(
+                caller,
+                new Register(
+                        service,
+                        registrationRequest.client(),
+                        ids.withIds(service, registrationRequest.instances()),
+                        registrationRequest.sendsHeartbeats(),
+                        runtime.steadyMillis()));
+    }
+
+    private Optional<Fault> check(Caller caller, Instance instance) {
+        return caller.isSdk() ? validator.instanceOfSdk(instance) : validator.instance(instance);
+    }
+
+    private CompletionStage<Void> persist(Caller caller, ServiceName service, Instance instance) {
+        Optional<Fault> fault = validator.service(service).or(() -> check(caller, instance));
+        return fault.isPresent()
+                ? OutcomeStages.refused(fault.get())
+                : writer.append(caller, new Persist(service, ids.withIds(service, instance)));
+    }
+}

@@ -1,0 +1,222 @@
+package dev.pharos.server.service.naming;
+
+import dev.pharos.core.model.ClientId;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.naming.EphemeralCommand;
+import dev.pharos.core.naming.EphemeralCommand.Deregister;
+import dev.pharos.core.naming.EphemeralCommand.Disconnect;
+import dev.pharos.core.naming.EphemeralCommand.Register;
+import dev.pharos.core.naming.PersistentCommand;
+import dev.pharos.core.naming.PersistentCommand.Persist;
+import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.CommandFormatter;
+import dev.pharos.server.service.DecisionLog;
+import dev.pharos.server.service.OutcomeStages;
+import dev.pharos.server.service.memory.MemoryBudget;
+import dev.pharos.server.service.memory.MemoryGauge;
+import dev.pharos.server.service.memory.MemoryMonitor;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.CommandLog;
+import dev.pharos.server.spi.EphemeralCommandLog;
+import dev.pharos.server.state.NamingStateMachine;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Appends changes of naming to the logs of ephemeral and persistent instances, after checking that
+ * there is enough memory and that the client does not exceed its share. Writes replicated from
+ * other nodes are not checked here, and never refused.
+ *
+ * <p>Fails: every stage with {@code FaultException}. Thread: any; never blocks.
+ */
+public final class NamingWriter {
+    /**
+     * Limit for clients that register again after a reconnect, until their earlier instances are
+     * removed.
+     */
+    private static final int RECONNECT_PERCENT = 110;
+
+    private final EphemeralCommandLog ephemeral;
+    private final CommandLog durable;
+    private final MemoryGauge gauge;
+    private final MemoryBudget budget;
+    private final AccessControl access;
+    private final ReplacedMemory replaced;
+    private final ClientMemoryShares shares;
+    private final DecisionLog decisions = new DecisionLog("naming");
+
+    /**
+     * Memory limits. Unit: bytes.
+     *
+     * @param key the setting with the limit
+     * @param share the limit of each client
+     */
+    public record Limits(String key, long bytes, Share share) {
+        /** Limits without a share for each client. */
+        public Limits(String key, long bytes) {
+            this(key, bytes, new Share("", 100));
+        }
+    }
+
+    /**
+     * Share of the memory that each client may use while memory is scarce. Unit: percent.
+     *
+     * @param key the setting with the share
+     */
+    public record Share(String key, int percent) {}
+
+    /**
+     * Bytes that a registration adds.
+     *
+     * @param client the client's address
+     */
+    private record Addition(long bytes, LongSupplier replaced, String client) {
+        boolean grows() {
+            return replaced.getAsLong() < bytes;
+        }
+    }
+
+    public NamingWriter(
+            EphemeralCommandLog ephemeral,
+            CommandLog durable,
+            NamingStateMachine stateMachine,
+            Limits limits,
+            MemoryMonitor memory,
+            AccessControl access) {
+        this.access = access;
+        this.ephemeral = ephemeral;
+        this.durable = durable;
+        this.gauge =
+                memory.addGauge(
+                        new MemoryGauge.Kind("registry", "services and instances", limits.key()),
+                        stateMachine::bytes,
+                        () -> Math.min(limits.bytes(), memory.clusterLimits().naming()));
+        this.budget = new MemoryBudget(gauge);
+        this.replaced = new ReplacedMemory(stateMachine);
+        this.shares =
+                new ClientMemoryShares(gauge, stateMachine, memory.findings(), limits.share());
+        memory.addCheck(shares::check);
+    }
+
+    /** Returns the rights of callers, for the use cases that write here. */
+    AccessControl access() {
+        return access;
+    }
+
+    /** As {@link #append(EphemeralCommand)}, and logs the caller with the outcome. */
+    CompletionStage<Void> append(Caller caller, EphemeralCommand command) {
+        CompletionStage<Void> done =
+                command instanceof Register register && !register.instances().isEmpty()
+                        ? register(caller, register)
+                        : append(command);
+        return decisions.logOutcome(caller, () -> CommandFormatter.format(command), done);
+    }
+
+    /** As {@link #append(PersistentCommand)}, and logs the caller with the outcome. */
+    public CompletionStage<Void> append(Caller caller, PersistentCommand command) {
+        CompletionStage<Void> done =
+                command instanceof Persist persist ? persist(caller, persist) : append(command);
+        Supplier<String> description = () -> CommandFormatter.format(command);
+        CompletionStage<Void> logged = decisions.logOutcome(caller, description, done);
+        return isAudited(command) ? access.audit().record(caller, description, logged) : logged;
+    }
+
+    /** Registrations are the work of programs, and too many. */
+    private static boolean isAudited(PersistentCommand command) {
+        return switch (command) {
+            case Persist _, PersistentCommand.Unpersist _, PersistentCommand.MarkHealth _ -> false;
+            case PersistentCommand.ChangeSetting _, PersistentCommand.OfService _ -> true;
+        };
+    }
+
+    /** Appends a command that adds no data. Fails: as the log and the command's outcome. */
+    CompletionStage<Void> append(EphemeralCommand command) {
+        switch (command) {
+            case Register withdrawn -> shares.register(withdrawn.client(), withdrawn.service(), 0);
+            case Deregister gone -> shares.register(gone.client(), gone.service(), 0);
+            case Disconnect ended -> shares.removeConnection(ended.client());
+            case EphemeralCommand.Renew _, EphemeralCommand.Sweep _ -> {}
+        }
+        return OutcomeStages.of(ephemeral.append(command));
+    }
+
+    /**
+     * Fails: {@code Unavailable} if memory is short; otherwise as the log and the command's
+     * outcome.
+     */
+    CompletionStage<Void> append(PersistentCommand command) {
+        return budget.admit(
+                command.bytes(),
+                () -> replaced.of(command),
+                () -> OutcomeStages.of(durable.append(command)));
+    }
+
+    private CompletionStage<Void> persist(Caller caller, Persist persist) {
+        Addition addition = new Addition(persist.bytes(), () -> replaced.of(persist), caller.ip());
+        return appendForHost(
+                addition, persist.instance().ip(), () -> OutcomeStages.of(durable.append(persist)));
+    }
+
+    private CompletionStage<Void> register(Caller caller, Register register) {
+        if (!register.sendsHeartbeats()) {
+            return appendForConnection(
+                    new Addition(
+                            register.bytes(), () -> replacedByConnection(register), caller.ip()),
+                    register);
+        }
+        Addition addition =
+                new Addition(
+                        register.bytes(), () -> replaced.ofHttpRegistration(register), caller.ip());
+        String host = register.instances().getFirst().ip();
+        return appendForHost(addition, host, () -> OutcomeStages.of(ephemeral.append(register)));
+    }
+
+    private CompletionStage<Void> appendForHost(
+            Addition addition, String host, Supplier<CompletionStage<Void>> work) {
+        if (shares.isScarce() && addition.grows()) {
+            Optional<Fault> refusal =
+                    shares.checkShare(shares.registered(host), addition.bytes(), addition.client());
+            if (refusal.isPresent()) {
+                return OutcomeStages.refused(refusal.get());
+            }
+            shares.register(host, addition.bytes());
+        }
+        return budget.admit(addition.bytes(), addition.replaced(), work);
+    }
+
+    private CompletionStage<Void> appendForConnection(Addition addition, Register register) {
+        ClientId client = register.client();
+        if (shares.isScarce() && addition.grows()) {
+            Optional<Fault> refusal =
+                    shares.checkShare(
+                            shares.registered(client), addition.bytes(), addition.client());
+            if (refusal.isPresent()) {
+                return OutcomeStages.refused(refusal.get());
+            }
+        }
+        return budget.admit(
+                addition.bytes(),
+                addition.replaced(),
+                () -> {
+                    long before = shares.register(client, register.service(), addition.bytes());
+                    return OutcomeStages.of(ephemeral.append(register))
+                            .whenComplete(
+                                    (_, failure) -> {
+                                        if (failure != null) {
+                                            shares.register(client, register.service(), before);
+                                        }
+                                    });
+                });
+    }
+
+    private long replacedByConnection(Register register) {
+        long own = shares.registered(register.client(), register.service());
+        boolean isReconnect =
+                own < register.bytes()
+                        && !gauge.isAbove(RECONNECT_PERCENT)
+                        && replaced.isReconnect(register);
+        return isReconnect ? register.bytes() : own;
+    }
+}

@@ -1,0 +1,169 @@
+package dev.pharos.server.service.naming;
+
+import dev.pharos.core.access.Action;
+import dev.pharos.core.access.Resource;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.NamePattern;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.ServiceView;
+import dev.pharos.server.push.PatternSubscriptions;
+import dev.pharos.server.push.PatternSubscriptions.Subscription;
+import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.NameListener;
+import dev.pharos.server.spi.PushChannel;
+import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.NamingStateMachine;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Subscriptions to all services, or all configurations, whose names match a pattern. Clients learn
+ * only of names that they may read.
+ *
+ * <p>Thread: any; never blocks.
+ *
+ * @param <N> name of a service or of a configuration
+ */
+public final class PatternSubscriptionService<N> {
+    private final AccessControl access;
+    private final PatternSubscriptions<N> subscriptions;
+    private final Names<N> names;
+    private final Limits limits;
+
+    /**
+     * Limits of this node.
+     *
+     * @param patterns distinct patterns of all clients
+     * @param names names that a client is told for each pattern
+     */
+    public record Limits(int patterns, int names) {}
+
+    /**
+     * Difference between the names that a client knows and those that match its pattern.
+     *
+     * @param isComplete whether the limit allows all names that match
+     */
+    public record Difference<N>(List<N> added, List<N> removed, boolean isComplete) {}
+
+    /** Published names; {@code requireCaughtUp} throws until this node knows them all. */
+    private record Names<N>(
+            Runnable requireCaughtUp,
+            Function<Namespace, Stream<N>> in,
+            Predicate<N> exist,
+            Function<N, Resource> resource) {}
+
+    private PatternSubscriptionService(
+            AccessControl access,
+            PatternSubscriptions<N> subscriptions,
+            Names<N> names,
+            Limits limits) {
+        this.access = access;
+        this.subscriptions = subscriptions;
+        this.names = names;
+        this.limits = limits;
+    }
+
+    /** Creates the service for the names of services that have instances. */
+    public static PatternSubscriptionService<ServiceName> ofServices(
+            AccessControl access,
+            PushDispatcher dispatcher,
+            NamingStateMachine services,
+            Limits limits) {
+        return new PatternSubscriptionService<>(
+                access,
+                dispatcher.servicePatterns(),
+                new Names<>(
+                        services::requireCaughtUp,
+                        namespace ->
+                                services.services(namespace).stream()
+                                        .map(EncodedValue::value)
+                                        .filter(view -> !view.instances().isEmpty())
+                                        .map(ServiceView::name),
+                        name ->
+                                services.find(name)
+                                        .filter(view -> !view.value().instances().isEmpty())
+                                        .isPresent(),
+                        Resource::of),
+                limits);
+    }
+
+    /** Creates the service for the names of configurations that have a formal version. */
+    public static PatternSubscriptionService<ConfigKey> ofConfigs(
+            AccessControl access,
+            PushDispatcher dispatcher,
+            ConfigStateMachine configs,
+            Limits limits) {
+        return new PatternSubscriptionService<>(
+                access,
+                dispatcher.configPatterns(),
+                new Names<>(
+                        configs::requireCaughtUp,
+                        namespace ->
+                                configs.configs(namespace).stream()
+                                        .flatMap(view -> view.value().formal().stream())
+                                        .map(Configuration::key),
+                        key -> configs.find(key).flatMap(view -> view.value().formal()).isPresent(),
+                        Resource::of),
+                limits);
+    }
+
+    /**
+     * Notifies a client from now on when a name that matches is added or removed. Replaces its
+     * former subscription to the same pattern.
+     *
+     * <p>Fails: {@code TooLarge}, if this node has too many patterns; {@code Unavailable} or {@code
+     * NoLeader}, until it has caught up.
+     *
+     * @param known names that the client knows already
+     */
+    public Difference<N> subscribe(
+            Caller caller,
+            NamePattern pattern,
+            Set<N> known,
+            PushChannel channel,
+            NameListener<N> listener) {
+        names.requireCaughtUp().run();
+        Subscription<N> subscription =
+                new Subscription<>(pattern, channel, name -> isReadable(caller, name), listener);
+        subscriptions.add(subscription, limits.patterns());
+        Set<N> matching =
+                names.in()
+                        .apply(pattern.namespace())
+                        .filter(name -> subscriptions.matches(pattern, name))
+                        .filter(name -> isReadable(caller, name))
+                        .collect(Collectors.toCollection(LinkedHashSet::new));
+        subscription.setVacancies(limits.names() - matching.size());
+        List<N> removed = known.stream().filter(name -> !matching.contains(name)).toList();
+        int kept = known.size() - removed.size();
+        List<N> added =
+                matching.stream()
+                        .filter(name -> !known.contains(name))
+                        .limit(Math.max(0, limits.names() - kept))
+                        .toList();
+        return new Difference<>(added, removed, matching.size() <= limits.names());
+    }
+
+    /** Returns whether a name exists and the caller may read it. */
+    public boolean exists(Caller caller, N name) {
+        return names.exist().test(name) && isReadable(caller, name);
+    }
+
+    private boolean isReadable(Caller caller, N name) {
+        return access.permits(caller, Action.READ, names.resource().apply(name));
+    }
+
+    /** Ends the subscription of a client to a pattern; no effect if there is none. */
+    public void unsubscribe(NamePattern pattern, PushChannel channel) {
+        subscriptions.remove(pattern, channel);
+    }
+}

@@ -1,0 +1,161 @@
+package dev.pharos.server.service.naming;
+
+import dev.pharos.core.memory.MemorySize;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.EphemeralCommand.Register;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.InstanceCluster;
+import dev.pharos.core.naming.InstanceOverride;
+import dev.pharos.core.naming.PersistentCommand;
+import dev.pharos.core.naming.PersistentCommand.AdjustOverride;
+import dev.pharos.core.naming.PersistentCommand.MergeMetadata;
+import dev.pharos.core.naming.PersistentCommand.OverrideInstances;
+import dev.pharos.core.naming.PersistentCommand.Persist;
+import dev.pharos.core.naming.PersistentCommand.UpdateCluster;
+import dev.pharos.core.naming.PersistentCommand.UpdateService;
+import dev.pharos.core.naming.ServiceView;
+import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.state.NamingStateMachine;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Computes how many bytes of a command only replace existing data of naming.
+ *
+ * <p>An override of a registered instance counts as a replacement, apart from metadata that the
+ * instance does not have yet. Such overrides are bounded by the number of instances, and disabling
+ * an instance must work when memory is full.
+ *
+ * <p>Unit: bytes. Thread: any; never blocks.
+ */
+final class ReplacedMemory {
+    private final NamingStateMachine stateMachine;
+
+    ReplacedMemory(NamingStateMachine stateMachine) {
+        this.stateMachine = stateMachine;
+    }
+
+    /**
+     * For registrations over HTTP, which replace the instance at the same address, whichever client
+     * registered it.
+     */
+    long ofHttpRegistration(Register register) {
+        return register.instances().size() == 1
+                ? ofInstance(register.service(), register.instances().getFirst(), register.bytes())
+                : 0;
+    }
+
+    /**
+     * Returns whether the service already has instances at all these addresses. So it is when a
+     * client reconnects, or a node was restarted: clients register again before their earlier
+     * instances are removed.
+     */
+    boolean isReconnect(Register register) {
+        Optional<ServiceView> view = view(register.service());
+        if (view.isEmpty() || register.instances().isEmpty()) {
+            return false;
+        }
+        if (register.instances().size() == 1) {
+            return view.get().find(register.instances().getFirst().address()).isPresent();
+        }
+        Set<Instance.Address> known = new HashSet<>();
+        view.get().instances().forEach(one -> known.add(one.address()));
+        return register.instances().stream().map(Instance::address).allMatch(known::contains);
+    }
+
+    long of(PersistentCommand command) {
+        return switch (command) {
+            case Persist(ServiceName service, Instance instance) ->
+                    ofInstance(service, instance, command.bytes());
+            case AdjustOverride adjustOverride ->
+                    ofOverride(
+                            command.bytes(),
+                            adjustOverride.service(),
+                            List.of(adjustOverride.target()),
+                            adjustOverride.metadata().orElseGet(TreeMap::new));
+            case OverrideInstances overrideInstances ->
+                    ofOverride(
+                            command.bytes(),
+                            overrideInstances.service(),
+                            overrideInstances.targets(),
+                            overrideInstances.override().metadata());
+            case MergeMetadata merge ->
+                    ofOverride(command.bytes(), merge.service(), merge.targets(), merge.metadata());
+            case UpdateService update ->
+                    view(update.service())
+                            .map(ServiceView::definitionOrDefault)
+                            .map(
+                                    before ->
+                                            command.bytes()
+                                                    - update.definition().bytes()
+                                                    + before.bytes())
+                            .orElse(0L);
+            case UpdateCluster update ->
+                    view(update.service())
+                            .map(view -> cluster(view, update.cluster().name()))
+                            .map(
+                                    before ->
+                                            command.bytes()
+                                                    - update.cluster().bytes()
+                                                    + before.bytes())
+                            .orElse(0L);
+            case PersistentCommand.CreateService _,
+                    PersistentCommand.ChangeSetting _,
+                    PersistentCommand.Unpersist _,
+                    PersistentCommand.RemoveService _,
+                    PersistentCommand.DropMetadata _,
+                    PersistentCommand.RemoveOverrides _,
+                    PersistentCommand.MarkHealth _ ->
+                    0;
+        };
+    }
+
+    private static InstanceCluster cluster(ServiceView view, String name) {
+        return view.definition()
+                .map(definition -> definition.clusters().get(name))
+                .orElseGet(() -> InstanceCluster.withDefaults(name));
+    }
+
+    /** {@code bytes}: size of the command, including the overhead around the instance. */
+    private long ofInstance(ServiceName service, Instance instance, long bytes) {
+        return view(service)
+                .flatMap(view -> view.find(instance.address()))
+                .filter(known -> known.ephemeral() == instance.ephemeral())
+                .map(known -> bytes - instance.bytes() + known.bytes())
+                .orElse(0L);
+    }
+
+    private long ofOverride(
+            long bytes,
+            ServiceName service,
+            List<Instance.Address> targets,
+            NavigableMap<String, String> metadata) {
+        Optional<ServiceView> view = view(service);
+        long added = 0;
+        for (Instance.Address target : targets) {
+            Optional<Instance> known = view.flatMap(all -> all.find(target));
+            added +=
+                    known.isPresent()
+                            ? MemorySize.of(newEntries(metadata, known.get().metadata()))
+                            : InstanceOverride.NONE.bytes() + MemorySize.of(metadata);
+        }
+        return view.isPresent() ? bytes - added : 0;
+    }
+
+    /** Returns the entries that the instance does not have yet. */
+    private static Map<String, String> newEntries(
+            NavigableMap<String, String> metadata, NavigableMap<String, String> known) {
+        Map<String, String> news = new TreeMap<>(metadata);
+        news.entrySet().removeIf(entry -> entry.getValue().equals(known.get(entry.getKey())));
+        return news;
+    }
+
+    private Optional<ServiceView> view(ServiceName service) {
+        return stateMachine.find(service).map(EncodedValue::value);
+    }
+}

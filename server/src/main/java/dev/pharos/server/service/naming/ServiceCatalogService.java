@@ -1,0 +1,317 @@
+package dev.pharos.server.service.naming;
+
+import dev.pharos.core.access.Action;
+import dev.pharos.core.access.Resource;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.InstanceCluster;
+import dev.pharos.core.naming.InstanceOverride;
+import dev.pharos.core.naming.NamingValidator;
+import dev.pharos.core.naming.PersistentCommand;
+import dev.pharos.core.naming.PersistentCommand.CreateService;
+import dev.pharos.core.naming.PersistentCommand.DropMetadata;
+import dev.pharos.core.naming.PersistentCommand.MarkHealth;
+import dev.pharos.core.naming.PersistentCommand.MergeMetadata;
+import dev.pharos.core.naming.PersistentCommand.RemoveService;
+import dev.pharos.core.naming.PersistentCommand.UpdateCluster;
+import dev.pharos.core.naming.PersistentCommand.UpdateService;
+import dev.pharos.core.naming.ServiceDefinition;
+import dev.pharos.core.naming.ServiceView;
+import dev.pharos.server.service.DecisionLog;
+import dev.pharos.server.service.OutcomeStages;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.state.NamingStateMachine;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Service management for operators: create, update, remove and list services, and override
+ * properties of their instances.
+ *
+ * <p>Fails: every stage with {@code FaultException}; methods that only read throw it until this
+ * node has caught up. Thread: any; never blocks.
+ */
+public final class ServiceCatalogService {
+    /** Numbers of registered services and instances. */
+    public record Counts(int services, int instances) {}
+
+    private final NamingValidator validator;
+    private final NamingWriter writer;
+    private final NamingStateMachine stateMachine;
+    private final DecisionLog decisions = new DecisionLog("naming");
+
+    public ServiceCatalogService(
+            NamingValidator validator, NamingWriter writer, NamingStateMachine stateMachine) {
+        this.validator = validator;
+        this.writer = writer;
+        this.stateMachine = stateMachine;
+    }
+
+    public CompletionStage<Void> create(
+            Caller caller, ServiceName service, ServiceDefinition definition) {
+        writer.access().requireWrite(caller, service);
+        if (stateMachine.find(service).isPresent()) {
+            return OutcomeStages.refused(
+                    new Fault.FailedPrecondition(
+                            "service", service.grouped(), "it exists already"));
+        }
+        Optional<Fault> fault = validator.createdService(service);
+        return fault.isPresent()
+                ? OutcomeStages.refused(fault.get())
+                : writer.append(caller, new CreateService(service, definition));
+    }
+
+    public CompletionStage<Void> update(
+            Caller caller, ServiceName service, ServiceDefinition definition) {
+        writer.access().requireWrite(caller, service);
+        return appendIfExists(caller, service, new UpdateService(service, definition));
+    }
+
+    public CompletionStage<Void> remove(Caller caller, ServiceName service) {
+        writer.access().requireWrite(caller, service);
+        boolean used =
+                stateMachine
+                        .find(service)
+                        .map(view -> !view.value().instances().isEmpty())
+                        .orElse(false);
+        if (used) {
+            return OutcomeStages.refused(
+                    new Fault.FailedPrecondition(
+                            "service",
+                            service.grouped(),
+                            "it has instances; deregister them first"));
+        }
+        return appendIfExists(caller, service, new RemoveService(service));
+    }
+
+    /**
+     * Updates a cluster of a service. If this ends its health checks, its unhealthy instances
+     * become healthy, because no check would do that later.
+     */
+    public CompletionStage<Void> updateCluster(
+            Caller caller, ServiceName service, InstanceCluster cluster) {
+        writer.access().requireWrite(caller, service);
+        Optional<Fault> fault = validator.cluster(cluster.name());
+        if (fault.isPresent()) {
+            return OutcomeStages.refused(fault.get());
+        }
+        boolean hadHealthCheck =
+                hasHealthCheck(stateMachine.find(service).map(EncodedValue::value), cluster.name());
+        CompletionStage<Void> updated =
+                appendIfExists(caller, service, new UpdateCluster(service, cluster));
+        return hasHealthCheck(cluster) || !hadHealthCheck
+                ? updated
+                : updated.thenCompose(_ -> markAllHealthy(service, cluster.name()));
+    }
+
+    private CompletionStage<Void> markAllHealthy(ServiceName service, String cluster) {
+        CompletionStage<Void> done = CompletableFuture.completedStage(null);
+        List<Instance> known =
+                stateMachine
+                        .find(service)
+                        .<List<Instance>>map(view -> view.value().instances())
+                        .orElse(List.of());
+        for (Instance instance : known) {
+            if (instance.cluster().equals(cluster)
+                    && !instance.ephemeral()
+                    && !instance.healthy()) {
+                CompletionStage<Void> one =
+                        writer.append(new MarkHealth(service, instance.address(), true));
+                done = done.thenCombine(one, (_, _) -> null);
+            }
+        }
+        return done;
+    }
+
+    private static boolean hasHealthCheck(Optional<ServiceView> view, String cluster) {
+        return view.flatMap(ServiceView::definition)
+                .map(definition -> definition.clusters().get(cluster))
+                .map(ServiceCatalogService::hasHealthCheck)
+                .orElse(true);
+    }
+
+    private static boolean hasHealthCheck(InstanceCluster cluster) {
+        return !cluster.checker().type().equals(InstanceCluster.HealthChecker.NONE.type());
+    }
+
+    public CompletionStage<Void> mergeMetadata(
+            Caller caller,
+            ServiceName service,
+            List<Instance.Address> targets,
+            NavigableMap<String, String> metadata) {
+        writer.access().requireWrite(caller, service);
+        Optional<Fault> fault =
+                stateMachine
+                        .find(service)
+                        .flatMap(view -> checkMetadata(view.value(), targets, metadata));
+        return fault.isPresent()
+                ? OutcomeStages.refused(fault.get())
+                : appendIfExists(caller, service, new MergeMetadata(service, targets, metadata));
+    }
+
+    public CompletionStage<Void> dropMetadata(
+            Caller caller, ServiceName service, List<Instance.Address> targets, List<String> keys) {
+        writer.access().requireWrite(caller, service);
+        return appendIfExists(caller, service, new DropMetadata(service, targets, keys));
+    }
+
+    /**
+     * Sets the health of a persistent instance whose cluster has no health checks. Heartbeats and
+     * health checks decide that of all others.
+     *
+     * <p>Fails: {@code FailedPrecondition}. In a cluster without health checks, only logs and
+     * succeeds if there is no such instance or it is ephemeral, since the next heartbeat would
+     * reset its health. Source: Nacos 2.5.1 and 3.0.3 (golden 12-naming-v1-service/hc-*).
+     */
+    public CompletionStage<Void> markHealth(
+            Caller caller, ServiceName service, Instance.Address target, boolean isHealthy) {
+        writer.access().requireWrite(caller, service);
+        Optional<ServiceView> view =
+                stateMachine.findConclusively(service).map(EncodedValue::value);
+        if (hasHealthCheck(view, target.cluster())) {
+            return OutcomeStages.refused(
+                    new Fault.FailedPrecondition(
+                            "service",
+                            service.grouped(),
+                            "health cannot be set by hand: cluster "
+                                    + target.cluster()
+                                    + " has health checks, which decide it"));
+        }
+        Optional<Instance> instance = view.flatMap(all -> all.find(target));
+        if (instance.filter(one -> !one.ephemeral()).isPresent()) {
+            return writer.append(caller, new MarkHealth(service, target, isHealthy));
+        }
+        decisions.logIgnored(
+                caller,
+                "mark-health service=" + service + " instance=" + target.ip() + ":" + target.port(),
+                instance.isPresent()
+                        ? "its heartbeats decide whether it is healthy"
+                        : "it is not registered");
+        return CompletableFuture.completedStage(null);
+    }
+
+    /** Returns the overrides of the addresses of a service. */
+    public CompletionStage<Map<Instance.Address, InstanceOverride>> overrides(
+            Caller caller, ServiceName service) {
+        writer.access().requireRead(caller, service);
+        return stateMachine.overrides(service);
+    }
+
+    /** Removes the override of an address, so that what its client has registered applies again. */
+    public CompletionStage<Void> resetOverride(
+            Caller caller, ServiceName service, Instance.Address target) {
+        writer.access().requireWrite(caller, service);
+        return appendIfExists(
+                caller,
+                service,
+                new PersistentCommand.OverrideInstances(
+                        service, List.of(target), InstanceOverride.NONE));
+    }
+
+    /** Removes overrides of addresses that have had no instance for a long time. */
+    public CompletionStage<Void> removeUnusedOverrides(InstanceOverride.Retention retention) {
+        // The next call retries those that are refused.
+        return stateMachine
+                .unusedOverrides(retention)
+                .thenAccept(all -> all.forEach(writer::append));
+    }
+
+    /** Requires the right to read a service. Fails: {@code Denied}, thrown. */
+    public void requireRead(Caller caller, ServiceName service) {
+        writer.access().requireRead(caller, service);
+    }
+
+    /** Returns the current view; empty if the service does not exist. */
+    public Optional<EncodedValue<ServiceView>> find(Caller caller, ServiceName service) {
+        writer.access().requireRead(caller, service);
+        return stateMachine.findConclusively(service);
+    }
+
+    /** Returns the current view. Fails: {@code NotFound}, thrown, if the service does not exist. */
+    public ServiceView get(Caller caller, ServiceName service) {
+        return find(caller, service)
+                .map(EncodedValue::value)
+                .orElseThrow(
+                        () -> new FaultException(new Fault.NotFound("service", service.grouped())));
+    }
+
+    /** Returns the services of a namespace, ordered by group and name. */
+    public Collection<EncodedValue<ServiceView>> services(Caller caller, Namespace namespace) {
+        stateMachine.requireCaughtUp();
+        return readable(caller, namespace, stateMachine.services(namespace));
+    }
+
+    /** Returns all services, ordered by namespace, group and name. */
+    public Collection<EncodedValue<ServiceView>> services(Caller caller) {
+        stateMachine.requireCaughtUp();
+        return readable(caller, new Namespace("*"), stateMachine.services());
+    }
+
+    private Collection<EncodedValue<ServiceView>> readable(
+            Caller caller, Namespace namespace, Collection<EncodedValue<ServiceView>> views) {
+        Resource all = Resource.services(namespace);
+        return writer.access().permits(caller, Action.READ, all)
+                ? views
+                : writer.access()
+                        .readable(
+                                caller,
+                                all,
+                                List.copyOf(views),
+                                view -> Resource.of(view.value().name()));
+    }
+
+    /** Counts what is known on this node, even before it has caught up. */
+    public Counts counts() {
+        int services = 0;
+        int instances = 0;
+        for (EncodedValue<ServiceView> view : stateMachine.services()) {
+            services++;
+            instances += view.value().instances().size();
+        }
+        return new Counts(services, instances);
+    }
+
+    /** Counts the addresses of persistent instances; reads each instance. */
+    public int persistentAddresses() {
+        return (int)
+                stateMachine.services().stream()
+                        .flatMap(view -> view.value().instances().stream())
+                        .filter(one -> !one.ephemeral())
+                        .map(one -> one.ip() + ":" + one.port())
+                        .distinct()
+                        .count();
+    }
+
+    /** Returns the fault if an instance would get invalid metadata. */
+    private Optional<Fault> checkMetadata(
+            ServiceView view, List<Instance.Address> targets, Map<String, String> added) {
+        return view.instances().stream()
+                .filter(one -> targets.contains(one.address()))
+                .map(one -> validator.addedMetadata(one, added))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private CompletionStage<Void> appendIfExists(
+            Caller caller, ServiceName service, PersistentCommand.OfService command) {
+        return stateMachine.findConclusively(service).isPresent()
+                ? append(caller, command)
+                : OutcomeStages.refused(new Fault.NotFound("service", service.grouped()));
+    }
+
+    private CompletionStage<Void> append(Caller caller, PersistentCommand.OfService command) {
+        Optional<Fault> fault = validator.service(command.service());
+        return fault.isPresent()
+                ? OutcomeStages.refused(fault.get())
+                : writer.append(caller, command);
+    }
+}
