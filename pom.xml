@@ -34,6 +34,7 @@
         <hikari.version>7.1.0</hikari.version>
         <commons-io.version>2.21.0</commons-io.version>
         <jackson.version>2.22.4</jackson.version>
+        <java-diff-utils.version>4.18</java-diff-utils.version>
         <jctools.version>4.0.7</jctools.version>
         <jraft.version>1.3.15.bugfix</jraft.version>
         <jspecify.version>1.0.0</jspecify.version>
@@ -179,6 +180,11 @@
                 <groupId>info.picocli</groupId>
                 <artifactId>picocli</artifactId>
                 <version>${picocli.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.github.java-diff-utils</groupId>
+                <artifactId>java-diff-utils</artifactId>
+                <version>${java-diff-utils.version}</version>
             </dependency>
             <dependency>
                 <groupId>io.micrometer</groupId>

@@ -1,16 +1,18 @@
 package dev.pharos.server.cli;
 
-import java.util.ArrayList;
+import com.github.difflib.UnifiedDiffUtils;
+import com.github.difflib.algorithm.Change;
+import com.github.difflib.algorithm.DiffAlgorithmListener;
+import com.github.difflib.algorithm.myers.MyersDiff;
+import com.github.difflib.patch.DeltaType;
+import com.github.difflib.patch.Patch;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 
 /** Line-based difference of two texts, with some unchanged lines around each change. */
 final class LineDiff {
-    private static final int AROUND = 3;
-
-    /** Limit of the product of both line counts; larger texts are reported as one changed block. */
-    private static final long CELLS_MAX = 4_000_000;
-
-    private final List<String> marked = new ArrayList<>();
+    private static final int CONTEXT_LINES = 3;
 
     private LineDiff() {}
 
@@ -18,95 +20,55 @@ final class LineDiff {
      * Returns lines prefixed with '-', '+' or a space, and "..." for omitted ones; empty if equal.
      */
     static List<String> between(String before, String after) {
-        if (before.equals(after)) {
-            return List.of();
+        List<String> older = before.lines().toList();
+        List<String> newer = after.lines().toList();
+        if (older.equals(newer)) {
+            return before.equals(after) ? List.of() : List.of("(only the line endings differ)");
         }
-        LineDiff diff = new LineDiff();
-        diff.compare(before.lines().toList(), after.lines().toList());
-        if (diff.marked.stream().allMatch(line -> line.startsWith(" "))) {
-            return List.of("(only the line endings differ)");
-        }
-        return diff.shortened();
+        Patch<String> patch = Patch.generate(older, newer, changes(older, newer));
+        List<String> unified =
+                UnifiedDiffUtils.generateUnifiedDiff("", "", older, patch, CONTEXT_LINES);
+        boolean omitsStart = patch.getDeltas().getFirst().getSource().getPosition() > CONTEXT_LINES;
+        return unified.stream()
+                .skip(omitsStart ? 2 : 3) // two file names, then the header of the first hunk
+                .map(line -> line.startsWith("@@") ? "..." : line)
+                .toList();
     }
 
-    private void compare(List<String> before, List<String> after) {
-        int most = Math.min(before.size(), after.size());
-        int head = 0;
-        while (head < most && before.get(head).equals(after.get(head))) {
-            head++;
+    /** Returns the fewest changes, or one changed block if finding them would take too long. */
+    private static List<Change> changes(List<String> older, List<String> newer) {
+        try {
+            return new MyersDiff<String>().computeDiff(older, newer, new WorkLimit());
+        } catch (CancellationException _) {
+            int head = Arrays.mismatch(older.toArray(), newer.toArray());
+            int tail = Arrays.mismatch(older.reversed().toArray(), newer.reversed().toArray());
+            tail = Math.min(tail, Math.min(older.size(), newer.size()) - head);
+            return List.of(
+                    new Change(
+                            DeltaType.CHANGE,
+                            head,
+                            older.size() - tail,
+                            head,
+                            newer.size() - tail));
         }
-        int tail = 0;
-        while (tail < most - head
-                && before.get(before.size() - 1 - tail)
-                        .equals(after.get(after.size() - 1 - tail))) {
-            tail++;
-        }
-        mark(' ', before.subList(0, head));
-        middle(
-                before.subList(head, before.size() - tail),
-                after.subList(head, after.size() - tail));
-        mark(' ', before.subList(before.size() - tail, before.size()));
     }
 
-    private void middle(List<String> before, List<String> after) {
-        if ((long) before.size() * after.size() > CELLS_MAX) {
-            mark('-', before);
-            mark('+', after);
-            return;
-        }
-        int[][] common = common(before, after);
-        int i = 0;
-        int j = 0;
-        while (i < before.size() && j < after.size()) {
-            if (before.get(i).equals(after.get(j))) {
-                mark(' ', before.subList(i, ++i));
-                j++;
-            } else if (common[i + 1][j] >= common[i][j + 1]) {
-                mark('-', before.subList(i, ++i));
-            } else {
-                mark('+', after.subList(j, ++j));
+    /** Ends the search, whose time is at worst the product of its edits and of all lines. */
+    private static final class WorkLimit implements DiffAlgorithmListener {
+        private static final int EDITS_MAX = 4000;
+        private static final long COMPARISONS_MAX = 400_000_000;
+
+        @Override
+        public void diffStep(int edits, int lines) {
+            if (edits > EDITS_MAX || (long) edits * lines > COMPARISONS_MAX) {
+                throw new CancellationException();
             }
         }
-        mark('-', before.subList(i, before.size()));
-        mark('+', after.subList(j, after.size()));
-    }
 
-    /** Returns the length of the longest common subsequence of the lines from i and from j on. */
-    private static int[][] common(List<String> before, List<String> after) {
-        int[][] common = new int[before.size() + 1][after.size() + 1];
-        for (int i = before.size() - 1; i >= 0; i--) {
-            for (int j = after.size() - 1; j >= 0; j--) {
-                common[i][j] =
-                        before.get(i).equals(after.get(j))
-                                ? common[i + 1][j + 1] + 1
-                                : Math.max(common[i + 1][j], common[i][j + 1]);
-            }
-        }
-        return common;
-    }
+        @Override
+        public void diffStart() {}
 
-    private void mark(char mark, List<String> lines) {
-        lines.forEach(line -> marked.add(mark + line));
-    }
-
-    private List<String> shortened() {
-        List<String> shown = new ArrayList<>();
-        boolean left = false;
-        for (int i = 0; i < marked.size(); i++) {
-            if (isNearChange(i)) {
-                if (left) {
-                    shown.add("...");
-                }
-                shown.add(marked.get(i));
-            }
-            left = !isNearChange(i);
-        }
-        return shown;
-    }
-
-    private boolean isNearChange(int line) {
-        int from = Math.max(0, line - AROUND);
-        int to = Math.min(marked.size(), line + AROUND + 1);
-        return marked.subList(from, to).stream().anyMatch(one -> !one.startsWith(" "));
+        @Override
+        public void diffEnd() {}
     }
 }

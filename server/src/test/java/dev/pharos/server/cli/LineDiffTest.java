@@ -49,4 +49,23 @@ final class LineDiffTest {
 
         assertThat(LineDiff.between(one, other)).hasSize(6000).startsWith("-a0").endsWith("+b2999");
     }
+
+    @Test
+    void omitsCommonStartAndEndOfVeryDifferentTexts() {
+        String same = "s\n".repeat(100_000);
+
+        assertThat(LineDiff.between(same + "a\n".repeat(5000) + same, same + "b\n" + same))
+                .hasSize(5008)
+                .startsWith("...", " s", " s", " s", "-a")
+                .endsWith("-a", "+b", " s", " s", " s");
+        assertThat(LineDiff.between(same, same + same)).hasSize(100_004).endsWith("+s");
+    }
+
+    @Test
+    void findsDistantChangesInALongText() {
+        String same = "s\n".repeat(100_000);
+
+        assertThat(LineDiff.between("a\n" + same + "@@\n", "b\n" + same))
+                .containsExactly("-a", "+b", " s", " s", " s", "...", " s", " s", " s", "-@@");
+    }
 }
