@@ -58,7 +58,7 @@ public final class ComponentSettings {
         this.settings = settings;
     }
 
-    /** Returns those of a node without any settings. */
+    /** Returns the records of a node without any settings. */
     public static ComponentSettings standard() {
         return new ComponentSettings(Settings.standard());
     }
@@ -111,7 +111,7 @@ public final class ComponentSettings {
                 new HttpLimits.Sizes(
                         bytes(settings.of(SettingKeys.HTTP_HEAD_MAX)),
                         bytes(settings.of(SettingKeys.HTTP_BODY_MAX)),
-                        arriving(SettingKeys.HTTP_INBOUND_MAX, SettingKeys.HTTP_BODY_MAX),
+                        inboundMax(SettingKeys.HTTP_INBOUND_MAX, SettingKeys.HTTP_BODY_MAX),
                         memory(SettingKeys.HTTP_UNREAD_MAX)),
                 new HttpLimits.Timeouts(
                         settings.of(SettingKeys.HTTP_IDLE_TIMEOUT),
@@ -140,7 +140,7 @@ public final class ComponentSettings {
                         settings.of(SettingKeys.GRPC_RESETS_MAX),
                         bytes(settings.of(SettingKeys.GRPC_SETUP_MAX)),
                         settings.of(SettingKeys.GRPC_PING_INTERVAL_MIN),
-                        arriving(SettingKeys.GRPC_INBOUND_MAX, SettingKeys.GRPC_MESSAGE_MAX),
+                        inboundMax(SettingKeys.GRPC_INBOUND_MAX, SettingKeys.GRPC_MESSAGE_MAX),
                         settings.of(SettingKeys.GRPC_MESSAGE_TIMEOUT)),
                 new GrpcLimits.OutboundLimits(
                         settings.of(SettingKeys.GRPC_PUSHES_MAX),
@@ -275,7 +275,7 @@ public final class ComponentSettings {
      * heap, because a form is decoded beside its bytes, but one request of maximum size always
      * fits.
      */
-    private long arriving(SettingKey<Long> all, SettingKey<Long> one) {
+    private long inboundMax(SettingKey<Long> all, SettingKey<Long> one) {
         long limit = memory(all);
         return settings.of(all) > 0
                 ? limit

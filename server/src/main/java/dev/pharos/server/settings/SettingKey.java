@@ -28,7 +28,7 @@ public final class SettingKey<T> {
         return name;
     }
 
-    /** Returns other accepted names: those of other Nacos versions, and its system properties. */
+    /** Returns other accepted names: former names, and names that Nacos has too. */
     List<String> otherNames() {
         return otherNames;
     }

@@ -442,11 +442,12 @@ public final class SettingKeys {
                             + " Repeated registrations are always accepted. 100 means no limit.");
     public static final SettingKey<Duration> HEARTBEAT_CHECK_INTERVAL =
             SERVICES.duration(
-                    "pharos.registry.sweep",
+                    "pharos.registry.expiry-check-interval",
                     "1s",
                     "100ms..30s",
                     "Interval at which the node looks for instances whose heartbeats have"
-                            + " stopped.");
+                            + " stopped.",
+                    "pharos.registry.sweep");
     public static final SettingKey<Duration> RESTART_GRACE =
             SERVICES.duration(
                     "pharos.registry.restart-grace",
@@ -456,34 +457,38 @@ public final class SettingKeys {
                             + " until their clients have reconnected.");
     public static final SettingKey<Duration> AWAY_GRACE =
             SERVICES.duration(
-                    "pharos.registry.away-grace",
+                    "pharos.registry.failover-grace",
                     "30s",
                     "1s..1h",
                     "When a node fails, time for which instances of its gRPC clients stay visible"
-                            + " until the clients have reconnected to another node.");
+                            + " until the clients have reconnected to another node.",
+                    "pharos.registry.away-grace");
     public static final SettingKey<Duration> INITIAL_STATE_TIMEOUT =
             SERVICES.duration(
-                    "pharos.registry.fill-max",
+                    "pharos.registry.initial-sync-timeout",
                     "2s",
                     "0s..1m",
                     "Maximum time that a starting node waits for the ephemeral instances of other"
-                            + " nodes before it serves clients.");
+                            + " nodes before it serves clients.",
+                    "pharos.registry.fill-max");
     public static final SettingKey<Duration> OVERRIDE_RETENTION =
             SERVICES.duration(
-                    "pharos.registry.amendment-retention",
+                    "pharos.registry.override-retention",
                     "30d",
                     "1h..36500d",
                     "Time for which an instance that an operator disabled stays disabled while it"
                             + " is not registered. Weight and metadata that an operator set are"
-                            + " kept for 15 minutes.");
+                            + " kept for 15 minutes.",
+                    "pharos.registry.amendment-retention");
     public static final SettingKey<Integer> UNUSED_OVERRIDES_MAX =
             SERVICES.integer(
-                    "pharos.registry.amendments-idle-max",
+                    "pharos.registry.unused-overrides-max",
                     1000,
                     "0..20000",
                     "Maximum number of instances of one service that are not registered but have"
                             + " settings of an operator. Beyond it, the settings of the longest"
-                            + " absent instances are removed first.");
+                            + " absent instances are removed first.",
+                    "pharos.registry.amendments-idle-max");
 
     private static final SettingGroup PUSH = new SettingGroup("Push");
     public static final SettingKey<Duration> PUSH_WINDOW_MIN =
@@ -613,11 +618,12 @@ public final class SettingKeys {
                             + " change may be larger.");
     public static final SettingKey<Duration> LOG_TIMEOUT =
             DURABLE_CHANGES.duration(
-                    "pharos.log.patience",
+                    "pharos.log.write-timeout",
                     "10s",
                     "100ms..5m",
                     "Maximum time that a request waits for a durable change. After that it fails"
-                            + " with an unknown outcome: the change may still happen.");
+                            + " with an unknown outcome: the change may still happen.",
+                    "pharos.log.patience");
     public static final SettingKey<Long> SNAPSHOT_SIZE =
             DURABLE_CHANGES.size(
                     "pharos.snapshot.size",
@@ -633,10 +639,11 @@ public final class SettingKeys {
                     "Number of log entries after which a snapshot is taken.");
     public static final SettingKey<Duration> SNAPSHOT_INTERVAL =
             DURABLE_CHANGES.duration(
-                    "pharos.snapshot.every",
+                    "pharos.snapshot.interval",
                     "1h",
                     "1s..30d",
-                    "Time after which a snapshot is taken, if anything has changed.");
+                    "Time after which a snapshot is taken, if anything has changed.",
+                    "pharos.snapshot.every");
     public static final SettingKey<Duration> ELECTION_TIMEOUT =
             DURABLE_CHANGES.duration(
                     "pharos.raft.election-timeout",
@@ -669,11 +676,12 @@ public final class SettingKeys {
                             + " content.");
     public static final SettingKey<Long> HTTP_INBOUND_MAX =
             HTTP.memory(
-                    "pharos.http.arriving-max",
+                    "pharos.http.inbound-max",
                     6,
                     "Maximum total size of all request bodies that are being received or"
                             + " processed. 0 means %s of the heap, but at least one body of"
-                            + " maximum size.");
+                            + " maximum size.",
+                    "pharos.http.arriving-max");
     public static final SettingKey<Long> HTTP_UNREAD_MAX =
             HTTP.memory(
                     "pharos.http.unread-max",
@@ -715,10 +723,11 @@ public final class SettingKeys {
                             + " and are closed.");
     public static final SettingKey<Integer> HTTP_PARKED_MAX =
             HTTP.integer(
-                    "pharos.http.parked-max",
+                    "pharos.http.long-polls-max",
                     40_000,
                     "1..1000000",
-                    "Maximum number of waiting long polls; further ones are refused as busy.");
+                    "Maximum number of waiting long polls; further ones are refused as busy.",
+                    "pharos.http.parked-max");
     public static final SettingKey<Integer> HTTP_BLOCKING_MAX =
             HTTP.integer(
                     "pharos.http.blocking-max",
@@ -784,11 +793,12 @@ public final class SettingKeys {
                             + " its labels, and of messages before it.");
     public static final SettingKey<Long> GRPC_INBOUND_MAX =
             GRPC.memory(
-                    "pharos.grpc.arriving-max",
+                    "pharos.grpc.inbound-max",
                     8,
                     "Maximum total size of all messages that are being received from gRPC"
                             + " clients. 0 means %s of the heap, but at least one message of"
-                            + " maximum size.");
+                            + " maximum size.",
+                    "pharos.grpc.arriving-max");
     public static final SettingKey<Duration> GRPC_MESSAGE_TIMEOUT =
             GRPC.duration(
                     "pharos.grpc.message-timeout",
@@ -797,10 +807,11 @@ public final class SettingKeys {
                     "Maximum time for receiving a complete message from a gRPC client.");
     public static final SettingKey<Duration> GRPC_PING_INTERVAL_MIN =
             GRPC.duration(
-                    "pharos.grpc.ping-every-min",
+                    "pharos.grpc.ping-interval-min",
                     "10s",
                     "100ms..1h",
-                    "Minimum interval between HTTP/2 pings of a gRPC client.");
+                    "Minimum interval between HTTP/2 pings of a gRPC client.",
+                    "pharos.grpc.ping-every-min");
     public static final SettingKey<Integer> GRPC_PUSHES_MAX =
             GRPC.integer(
                     "pharos.grpc.pushes-max",
@@ -817,11 +828,12 @@ public final class SettingKeys {
                             + " wait.");
     public static final SettingKey<Long> GRPC_ANSWERS_MAX =
             GRPC.size(
-                    "pharos.grpc.answers-max",
+                    "pharos.grpc.responses-max",
                     "32MB",
                     "1MB..1GB",
                     "Maximum total size of responses that one gRPC client has requested but not"
-                            + " read; further requests are refused.");
+                            + " read; further requests are refused.",
+                    "pharos.grpc.answers-max");
     public static final SettingKey<Long> GRPC_UNREAD_MAX =
             GRPC.memory(
                     "pharos.grpc.unread-max",
@@ -843,11 +855,12 @@ public final class SettingKeys {
                             + " client, because it is not ready yet.");
     public static final SettingKey<Duration> GRPC_IDLE_TIMEOUT =
             GRPC.duration(
-                    "pharos.grpc.silence",
+                    "pharos.grpc.idle-check-after",
                     "20s",
                     "1s..1h",
                     "Time without messages after which the node checks whether a gRPC client is"
-                            + " alive.");
+                            + " alive.",
+                    "pharos.grpc.silence");
     public static final SettingKey<Duration> GRPC_DETECTION_TIMEOUT =
             GRPC.duration(
                     "pharos.grpc.detection-timeout",

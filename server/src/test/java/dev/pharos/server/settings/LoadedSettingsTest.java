@@ -10,6 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class LoadedSettingsTest {
     private static final SettingSource NOTHING = file(Map.of());
@@ -47,6 +49,38 @@ final class LoadedSettingsTest {
 
         assertThat(names).hasSameSizeAs(SettingKeys.all());
         assertThat(names.keySet()).noneMatch(name -> name.startsWith("pharosport"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "registry.fill-max, registry.initial-sync-timeout, 7s",
+        "registry.amendment-retention, registry.override-retention, 7h",
+        "registry.amendments-idle-max, registry.unused-overrides-max, 77",
+        "registry.away-grace, registry.failover-grace, 7s",
+        "registry.sweep, registry.expiry-check-interval, 7s",
+        "log.patience, log.write-timeout, 7s",
+        "snapshot.every, snapshot.interval, 7s",
+        "http.arriving-max, http.inbound-max, 77MB",
+        "http.parked-max, http.long-polls-max, 77",
+        "grpc.arriving-max, grpc.inbound-max, 77MB",
+        "grpc.ping-every-min, grpc.ping-interval-min, 7s",
+        "grpc.answers-max, grpc.responses-max, 77MB",
+        "grpc.silence, grpc.idle-check-after, 7s",
+    })
+    void acceptsFormerKeysAndTheirVariables(String former, String current, String value)
+            throws SettingException {
+        String variable = ("pharos." + former).replaceAll("[.-]", "_").toUpperCase(Locale.ROOT);
+        SettingKey<?> key = new SettingNames().find("pharos." + current, Kind.FILE).orElseThrow();
+
+        for (SettingSource source :
+                List.of(
+                        file(Map.of("pharos." + former, value)),
+                        new SettingSource(
+                                "in the environment", Map.of(variable, value), Kind.ENVIRONMENT))) {
+            assertThat((Object) read(source).settings().of(key))
+                    .isEqualTo(key.parse(value))
+                    .isNotEqualTo(key.standard());
+        }
     }
 
     @Test
@@ -161,7 +195,7 @@ final class LoadedSettingsTest {
         assertThatThrownBy(() -> of(SettingKeys.HTTP_INBOUND_MAX, "1MB"))
                 .hasMessageStartingWith("pharos.http.body-max: 33MB (");
         assertThatThrownBy(() -> of(SettingKeys.GRPC_INBOUND_MAX, "1MB"))
-                .hasMessageContaining("at most pharos.grpc.arriving-max, which is 1MB");
+                .hasMessageContaining("at most pharos.grpc.inbound-max, which is 1MB");
         Map<String, String> fitting =
                 Map.of("pharos.push.window-min", "2s", "pharos.push.window-max", "2s");
         assertThat(read(file(fitting)).settings().of(SettingKeys.PUSH_WINDOW_MIN))

@@ -10,11 +10,36 @@ final class SettingsText {
             """
             # Settings
 
-            Generated from the declarations in `dev.pharos.server.settings.SettingKeys`; a test
-            compares the two.
+            A node needs no settings. These are the ones that operators usually change, in
+            `conf/application.properties` or [another source](#sources). A database has
+            [settings of its own](#database), and `JVM_XMX=2g` in the environment sets the heap.
 
-            A node needs no settings. It reads them from these sources; later ones override
-            earlier ones:
+            """;
+
+    /** The settings that operators usually change. */
+    private static final List<SettingKey<?>> COMMON =
+            List.of(
+                    SettingKeys.PORT,
+                    SettingKeys.CONTEXT_PATH,
+                    SettingKeys.ANNOUNCED_ADDRESS,
+                    SettingKeys.STANDALONE,
+                    SettingKeys.MEMBER_LIST,
+                    SettingKeys.CLUSTER_SECRET,
+                    SettingKeys.AUTH_CLIENTS,
+                    SettingKeys.TOKEN_KEY,
+                    SettingKeys.HTTP_CERTIFICATE,
+                    SettingKeys.GRPC_TLS,
+                    SettingKeys.HISTORY_RETENTION,
+                    SettingKeys.LOGS_FOLDER);
+
+    private static final String SOURCES =
+            """
+
+            The tables below have all settings, most of them for tuning. They are generated from
+            `dev.pharos.server.settings.SettingKeys`.
+
+            ## Sources
+            A node reads settings from these sources; later ones override earlier ones:
 
             1. the defaults below,
             2. `conf/application.properties` in the home folder (the unpacked distribution or the
@@ -99,7 +124,7 @@ final class SettingsText {
             """
 
             ## Other names
-            These names of Nacos are accepted too.
+            These names of Nacos and of earlier releases are accepted too.
 
             | name | setting |
             |---|---|
@@ -132,18 +157,9 @@ final class SettingsText {
     /** Returns {@code docs/settings.md}. */
     static String document() {
         StringBuilder text = new StringBuilder(HEAD);
+        text.append(table(COMMON)).append(SOURCES);
         for (SettingGroup group : SettingKeys.groups()) {
-            text.append("\n## ").append(group.title()).append('\n');
-            text.append("| key | default | accepted | description |\n|---|---|---|---|\n");
-            for (SettingKey<?> key : group.keys()) {
-                String standard = key.formattedDefault();
-                text.append("| `").append(key.name()).append("` | ");
-                text.append(standard.isEmpty() ? "(empty)" : "`" + standard + "`").append(" | ");
-                text.append(key.type().bound())
-                        .append(" | ")
-                        .append(key.description())
-                        .append(" |\n");
-            }
+            text.append("\n## ").append(group.title()).append('\n').append(table(group.keys()));
         }
         text.append(DATABASE);
         text.append(OTHER_NAMES);
@@ -154,6 +170,19 @@ final class SettingsText {
         otherNames.forEach((name, key) -> text.append("| `" + name + "` | `" + key + "` |\n"));
         text.append(IMAGE);
         text.append(" `").append(String.join("`, `", SettingNames.IMAGE)).append("`.\n");
+        return text.toString();
+    }
+
+    private static String table(List<SettingKey<?>> keys) {
+        StringBuilder text =
+                new StringBuilder(
+                        "| key | default | accepted | description |\n|---|---|---|---|\n");
+        for (SettingKey<?> key : keys) {
+            String standard = key.formattedDefault();
+            text.append("| `").append(key.name()).append("` | ");
+            text.append(standard.isEmpty() ? "(empty)" : "`" + standard + "`").append(" | ");
+            text.append(key.type().bound()).append(" | ").append(key.description()).append(" |\n");
+        }
         return text.toString();
     }
 

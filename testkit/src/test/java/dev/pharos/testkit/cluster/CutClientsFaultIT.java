@@ -32,7 +32,7 @@ final class CutClientsFaultIT {
      */
     private static final Duration CUT = Duration.ofSeconds(12);
 
-    private static final String KEEP_INSTANCES = "--set=pharos.registry.away-grace=10m";
+    private static final String KEEP_INSTANCES = "--set=pharos.registry.failover-grace=10m";
 
     /** {@code EphemeralSim} tests that 10 s are enough where nothing else runs. */
     private static final Duration ONE_VIEW = Duration.ofMinutes(5);

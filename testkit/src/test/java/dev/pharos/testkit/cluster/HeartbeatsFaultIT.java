@@ -34,7 +34,7 @@ final class HeartbeatsFaultIT {
     private static final String NOT_REGISTERED = "20404";
 
     /** On a busy machine, a client may need more than the standard 30 s to reconnect. */
-    private static final String AWAY_GRACE = "--set=pharos.registry.away-grace=10m";
+    private static final String AWAY_GRACE = "--set=pharos.registry.failover-grace=10m";
 
     /** Address of the client with a gRPC connection. */
     private static final String CONNECTED = "20.18.7.25";

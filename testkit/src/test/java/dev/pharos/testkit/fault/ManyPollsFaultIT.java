@@ -30,7 +30,9 @@ final class ManyPollsFaultIT {
     /** Accepts exactly this number of polls. */
     private final NodeProcess node =
             NodeProcess.start(
-                    Path.of("target", "fault", "polls"), "--set", "pharos.http.parked-max=" + MANY);
+                    Path.of("target", "fault", "polls"),
+                    "--set",
+                    "pharos.http.long-polls-max=" + MANY);
 
     private final HttpClient http = HttpClient.newHttpClient();
 
