@@ -10,7 +10,7 @@ import java.util.Optional;
 public record TokenKey(String base64) {
     /**
      * Beginnings of keys from Nacos' sample files and documentation: whoever knows them could make
-     * tokens of any user. Source: auth.md §9 of the reference.
+     * tokens of any user. Source: Nacos up to 2.2.0, and later samples.
      */
     private static final List<String> PUBLISHED =
             List.of("SecretKey0123", "ThisIsMyCustomSecretKey");

@@ -32,9 +32,9 @@ final class HostAddressDetector {
     }
 
     /**
-     * Returns a warning when the announced host name cannot be resolved on this machine. That does
-     * not stop the start, because a container's name may only resolve once the container is ready.
-     * Blocks during the lookup.
+     * Returns a warning when the announced host name cannot be resolved on this machine. The
+     * failure does not stop the start, because a container's name may only resolve once the
+     * container is ready. Blocks during the lookup.
      */
     static Optional<String> warning(Settings settings) {
         String announced = settings.of(SettingKeys.ANNOUNCED_ADDRESS);

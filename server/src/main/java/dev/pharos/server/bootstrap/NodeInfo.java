@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * @param clientDirectory creates the directory of clients on all nodes, given the connections of
  *     this one
  * @param metrics page of metrics for Prometheus; blocks for a moment
- * @param console what the web console shows beyond the other APIs
+ * @param console the data that the web console shows beyond the other APIs
  */
 record NodeInfo(
         AdvertisedEndpoints endpoints,

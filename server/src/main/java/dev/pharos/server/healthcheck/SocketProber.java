@@ -86,10 +86,7 @@ public final class SocketProber implements Prober {
         }
     }
 
-    /**
-     * Source: naming-v1 of Nacos 1.1–2.5: 503 and 302 may be temporary, any other code is a
-     * failure.
-     */
+    /** Source: Nacos 1.1–2.5: 503 and 302 may be temporary, any other code is a failure. */
     private static Result resultOf(int status) {
         return switch (status) {
             case OK -> Result.ALIVE;

@@ -22,8 +22,7 @@ import java.util.function.ToLongFunction;
  * prefix {@code pharos_}. Metrics of Nacos features that Pharos lacks (queues between nodes, dumps
  * to disk) are omitted instead of reported as zero.
  *
- * <p>Source: http-v2.md §8 of the reference. Nacos resets some of these gauges at midnight; Pharos
- * does not.
+ * <p>Source: Nacos 2.x, which resets some of these gauges at midnight; Pharos does not.
  */
 final class NacosMetrics implements MultiCollector {
     private static final String MONITOR = "nacos_monitor";
@@ -124,9 +123,9 @@ final class NacosMetrics implements MultiCollector {
     }
 
     /**
-     * Returns the number of errors. Those that Nacos counts for its database, for notifying peers
-     * of configurations and for heartbeats between nodes are omitted, because Pharos has none of
-     * these.
+     * Returns the number of errors. The errors that Nacos counts for its database, for notifying
+     * peers of configurations and for heartbeats between nodes are omitted, because Pharos has none
+     * of these.
      */
     private CounterSnapshot exceptions() {
         RequestMeter requests = meters.requests();

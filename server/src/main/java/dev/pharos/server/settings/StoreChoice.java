@@ -2,7 +2,7 @@ package dev.pharos.server.settings;
 
 import java.util.Optional;
 
-/** What the settings say about the store of configurations. */
+/** The store of configurations that the settings choose. */
 public sealed interface StoreChoice {
     /** Returns the database to use; absent: configurations are in the data folder. */
     default Optional<DatabaseSettings> database() {

@@ -57,7 +57,7 @@ final class Pem {
     /**
      * Returns the private key of a file.
      *
-     * @param algorithm that of the certificate, as PKCS#8 does not name it in the text
+     * @param algorithm the certificate's algorithm, as PKCS#8 does not name it in the text
      */
     static PrivateKey key(NamedFile file, byte[] content, String password, String algorithm)
             throws IOException {

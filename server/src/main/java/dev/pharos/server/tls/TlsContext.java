@@ -23,7 +23,7 @@ record TlsContext(SslContext server, SslContext client, Credentials credentials)
     /**
      * Reads the files.
      *
-     * @param protocol that is negotiated by ALPN, such as {@code h2}
+     * @param protocol the protocol that is negotiated by ALPN, such as {@code h2}
      * @throws IOException with one line that names the setting and what is wrong
      */
     static TlsContext load(TlsSettings settings, String protocol) throws IOException {

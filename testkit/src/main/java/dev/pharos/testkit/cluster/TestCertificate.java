@@ -40,7 +40,7 @@ public record TestCertificate(Path store, Path chain, Path key) {
      * Makes one with other dates.
      *
      * @param start first day from today, such as {@code -10d}
-     * @param days that it is valid
+     * @param days how long it is valid
      */
     public static TestCertificate in(Path folder, String name, String start, int days) {
         Path store = folder.resolve("node.p12");

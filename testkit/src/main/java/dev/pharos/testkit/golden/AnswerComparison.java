@@ -21,7 +21,7 @@ import java.util.Set;
 final class AnswerComparison {
     private static final int SHOWN_MAX = 400;
 
-    /** Members that later versions dropped. Those with a meaning have another name there. */
+    /** Members that later versions dropped. Members with a meaning have another name there. */
     private static final Set<String> LEGACY_ONLY =
             Set.of("dom", "env", "marked", "metadata", "useSpecifiedURL", "valid");
 

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a node must have after some changes, in plain collections. */
+/** The state that a node must have after some changes, in plain collections. */
 final class Model {
     static final String PUBLIC = "public";
     static final String GROUP = "G";

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which store a node uses, by its settings and by what its data folder has. */
+/** The store that a node uses, by its settings and by what its data folder has. */
 final class StoreChoiceTest {
     private static final String CONFIGS = "/v1/cs/configs";
     private static final String CONTENTS = "SELECT content FROM config_info ORDER BY 1";

@@ -28,8 +28,8 @@ public final class Replayer {
      * Servers for the steps: the main one, and one aside for those steps that would change later
      * answers of the main one.
      *
-     * @param steps that only the server aside gets; it also gets a copy of all others that may
-     *     change its state
+     * @param steps the steps that only the server aside gets; it also gets a copy of all others
+     *     that may change its state
      */
     public record Servers(Targets targets, Set<String> steps) {
         public Servers {
