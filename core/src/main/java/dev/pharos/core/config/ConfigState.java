@@ -16,6 +16,7 @@ import dev.pharos.core.memory.MemoryTotal;
 import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.Namespace;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -307,7 +308,8 @@ public final class ConfigState {
         Namespace namespace = create.namespace();
         if (namespace.isPublic() || namespaces.containsKey(namespace)) {
             return refused(
-                    new Fault.FailedPrecondition("namespace", namespace.id(), "it exists already"));
+                    new Fault.FailedPrecondition(
+                            Topic.NAMESPACE, namespace.id(), "it exists already"));
         }
         long at = create.atMillis();
         namespaces.put(
@@ -319,7 +321,7 @@ public final class ConfigState {
     private ConfigOutcome update(UpdateNamespace update) {
         NamespaceDefinition old = namespaces.get(update.namespace());
         if (old == null) {
-            return refused(new Fault.NotFound("namespace", update.namespace().id()));
+            return refused(new Fault.NotFound(Topic.NAMESPACE, update.namespace().id()));
         }
         namespaces.put(
                 update.namespace(),

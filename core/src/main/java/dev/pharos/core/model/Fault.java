@@ -4,12 +4,38 @@ import java.time.Duration;
 
 /**
  * Reason why a request is refused. Each API maps faults by a {@code switch} without default, so
- * that a new fault does not compile until every API defines its response.
+ * that a new fault does not compile until every API defines its response. Texts are for people:
+ * code tells faults apart by their type and {@link Topic}.
  */
 public sealed interface Fault {
+    /** Thing that a fault is about, where an API has a status or code of its own for it. */
+    enum Topic {
+        SERVICE("service"),
+        INSTANCE("instance"),
+        NAMESPACE("namespace"),
+        MCP_SERVER("MCP server"),
+        MCP_VERSION("MCP version"),
+        WEIGHT("weight"),
+        SELECTOR("selector"),
+        NODE_STATE("state"),
+        ACCEPTED_TYPE("Accept"),
+        BODY("body"),
+        OTHER("");
+
+        private final String word;
+
+        Topic(String word) {
+            this.word = word;
+        }
+    }
+
     /** A value that the caller sent is invalid. */
-    record Invalid(String field, String value, String expected) implements Fault {
+    record Invalid(Topic topic, String field, String value, String expected) implements Fault {
         private static final int SHOWN_MAX = 100;
+
+        public Invalid(String field, String value, String expected) {
+            this(Topic.OTHER, field, value, expected);
+        }
 
         @Override
         public String message() {
@@ -27,7 +53,15 @@ public sealed interface Fault {
     }
 
     /** The requested object does not exist. */
-    record NotFound(String kind, String name) implements Fault {
+    record NotFound(Topic topic, String kind, String name) implements Fault {
+        public NotFound(Topic topic, String name) {
+            this(topic, topic.word, name);
+        }
+
+        public NotFound(String kind, String name) {
+            this(Topic.OTHER, kind, name);
+        }
+
         @Override
         public String message() {
             return kind + " " + name + " not found";
@@ -35,7 +69,16 @@ public sealed interface Fault {
     }
 
     /** The state of the object forbids the request: it exists already, or is in use. */
-    record FailedPrecondition(String kind, String name, String reason) implements Fault {
+    record FailedPrecondition(Topic topic, String kind, String name, String reason)
+            implements Fault {
+        public FailedPrecondition(Topic topic, String name, String reason) {
+            this(topic, topic.word, name, reason);
+        }
+
+        public FailedPrecondition(String kind, String name, String reason) {
+            this(Topic.OTHER, kind, name, reason);
+        }
+
         @Override
         public String message() {
             return kind + " " + name + ": " + reason;
@@ -77,7 +120,11 @@ public sealed interface Fault {
     }
 
     /** A value exceeds a limit. Unit: that of the field, such as bytes, characters or a count. */
-    record TooLarge(String field, long size, long limit) implements Fault {
+    record TooLarge(Topic topic, String field, long size, long limit) implements Fault {
+        public TooLarge(String field, long size, long limit) {
+            this(Topic.OTHER, field, size, limit);
+        }
+
         @Override
         public String message() {
             return field + ": " + size + " (expected: at most " + limit + ")";

@@ -2,6 +2,7 @@ package dev.pharos.core.naming;
 
 import dev.pharos.core.model.AllowedCharacters;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import java.util.Map;
@@ -114,7 +115,10 @@ public final class NamingValidator {
     private static Optional<Fault> namespace(Namespace namespace) {
         return namespace
                 .expected(NAME_MAX)
-                .map(expected -> new Fault.Invalid("namespaceId", namespace.id(), expected));
+                .map(
+                        expected ->
+                                new Fault.Invalid(
+                                        Topic.NAMESPACE, "namespaceId", namespace.id(), expected));
     }
 
     /**
@@ -139,7 +143,9 @@ public final class NamingValidator {
     private static Optional<Fault> weight(double weight) {
         return weight >= 0 && weight <= WEIGHT_MAX
                 ? Optional.empty()
-                : Optional.of(new Fault.Invalid("weight", Double.toString(weight), "0..10000"));
+                : Optional.of(
+                        new Fault.Invalid(
+                                Topic.WEIGHT, "weight", Double.toString(weight), "0..10000"));
     }
 
     private Optional<Fault> metadata(Instance instance) {

@@ -4,6 +4,7 @@ import dev.pharos.core.memory.MemoryTotal;
 import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.PersistentCommand.AdjustOverride;
 import dev.pharos.core.naming.PersistentCommand.ChangeSetting;
@@ -162,7 +163,7 @@ final class PersistentServices {
         if (known != null && (known.created || !known.persistent.isEmpty())) {
             return refused(
                     new Fault.FailedPrecondition(
-                            "service", create.service().grouped(), "it exists already"));
+                            Topic.SERVICE, create.service().grouped(), "it exists already"));
         }
         ServiceState service = service(create.service());
         service.created = true;
@@ -181,11 +182,12 @@ final class PersistentServices {
     private NamingOutcome remove(ServiceName name) {
         ServiceState service = services.get(name);
         if (service == null) {
-            return refused(new Fault.NotFound("service", name.grouped()));
+            return refused(new Fault.NotFound(Topic.SERVICE, name.grouped()));
         }
         if (!service.persistent.isEmpty()) {
             return refused(
-                    new Fault.FailedPrecondition("service", name.grouped(), "it has instances"));
+                    new Fault.FailedPrecondition(
+                            Topic.SERVICE, name.grouped(), "it has instances"));
         }
         service.created = false;
         service.setDefinition(null);
@@ -247,7 +249,7 @@ final class PersistentServices {
         if (service == null || instance == null) {
             return refused(
                     new Fault.NotFound(
-                            "instance", mark.target().ip() + ":" + mark.target().port()));
+                            Topic.INSTANCE, mark.target().ip() + ":" + mark.target().port()));
         }
         if (instance.healthy() != mark.healthy()) {
             service.putPersistent(instance.withHealthy(mark.healthy()));

@@ -1,6 +1,7 @@
 package dev.pharos.core.naming;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
 import java.util.List;
@@ -38,7 +39,7 @@ public record ServiceView(
                         () ->
                                 new FaultException(
                                         new Fault.NotFound(
-                                                "instance",
+                                                Topic.INSTANCE,
                                                 address.ip()
                                                         + ":"
                                                         + address.port()

@@ -1,11 +1,11 @@
 package dev.pharos.server.service.mcp;
 
+import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.core.naming.InstanceCluster.HealthChecker;
 import dev.pharos.core.naming.ServiceDefinition;
-import dev.pharos.server.service.mcp.McpService.Connection;
 import dev.pharos.server.service.mcp.McpSpecification.Endpoints;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.ServiceCatalogService;
@@ -81,15 +81,14 @@ final class McpEndpointService {
 
     /** Registers the address of a client, for as long as its connection lasts. */
     CompletionStage<Void> register(
-            Connection connection, Endpoints endpoints, Instance.Address address) {
+            Caller caller, ClientId connection, Endpoints endpoints, Instance.Address address) {
         Instance instance = Instance.at(endpoints.service(), address.ip(), address.port());
-        return instances.register(
-                connection.caller(), endpoints.service(), connection.id(), List.of(instance));
+        return instances.register(caller, endpoints.service(), connection, List.of(instance));
     }
 
     /** Deregisters the address of a client; no effect if it is not registered. */
     CompletionStage<Void> deregister(
-            Connection connection, Endpoints endpoints, Instance.Address address) {
+            Caller caller, ClientId connection, Endpoints endpoints, Instance.Address address) {
         ServiceName service = endpoints.service();
         boolean isRegistered =
                 instances
@@ -100,8 +99,7 @@ final class McpEndpointService {
                         .isPresent();
         // Without this check, a client that has another address here would lose it.
         return isRegistered
-                ? instances.deregister(
-                        connection.caller(), service, connection.id(), List.of(address))
+                ? instances.deregister(caller, service, connection, List.of(address))
                 : CompletableFuture.completedStage(null);
     }
 

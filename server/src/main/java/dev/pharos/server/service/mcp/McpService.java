@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.naming.Instance;
@@ -32,9 +33,6 @@ import java.util.function.Predicate;
  * any; never blocks.
  */
 public final class McpService {
-    private static final String SERVER = "MCP server";
-    private static final String VERSION = "MCP version";
-
     private final ConfigService configs;
     private final McpStore store;
     private final McpEndpointService endpoints;
@@ -66,7 +64,12 @@ public final class McpService {
             McpSpecification specification,
             Optional<String> tools,
             Optional<String> resources,
-            Optional<Instance.Address> address) {}
+            Optional<Instance.Address> address) {
+        private Change as(Caller caller, VersionKey key, boolean isListed, boolean isLatest) {
+            return new Change(
+                    caller, key, specification, tools, resources, address, isListed, isLatest);
+        }
+    }
 
     /**
      * Version as clients see it.
@@ -149,7 +152,8 @@ public final class McpService {
                             boolean isOther =
                                     known.isPresent() && known.get().version(number).isEmpty();
                             return isOther
-                                    ? refused(SERVER, name, "it exists; update it instead")
+                                    ? refused(
+                                            Topic.MCP_SERVER, name, "it exists; update it instead")
                                     : release(caller, namespace, known, publication);
                         });
     }
@@ -185,10 +189,10 @@ public final class McpService {
                         .orElseGet(() -> newId(namespace, released.name()));
         McpVersionWriter.requireName(store.server(caller, namespace, id), released.name());
         if (known.flatMap(server -> server.version(released.number())).isPresent()) {
-            return refused(VERSION, released.title(), "it exists");
+            return refused(Topic.MCP_VERSION, released.title(), "it exists");
         }
         VersionKey key = new VersionKey(namespace, id, released.number());
-        return writer.publish(new Change(caller, key, publication, false, true)).thenApply(_ -> id);
+        return writer.publish(publication.as(caller, key, false, true)).thenApply(_ -> id);
     }
 
     /**
@@ -223,7 +227,7 @@ public final class McpService {
         }
         VersionKey key = new VersionKey(namespace, server.id(), sent.number());
         boolean isListed = server.version(sent.number()).isPresent();
-        return new Change(caller, key, publication, isListed, isLatest);
+        return publication.as(caller, key, isListed, isLatest);
     }
 
     /**
@@ -296,7 +300,8 @@ public final class McpService {
             Instance.Address address) {
         McpSpecification offered = detail(connection.caller(), reference, version).specification();
         return offered.endpoints().isPresent()
-                ? endpoints.register(connection, offered.endpoints().get(), address)
+                ? endpoints.register(
+                        connection.caller(), connection.id(), offered.endpoints().get(), address)
                 : OutcomeStages.refused(
                         new Fault.NotFound(
                                 "service for endpoints of MCP version", offered.title()));
@@ -316,7 +321,12 @@ public final class McpService {
             if (offered.isPresent()) {
                 done =
                         done.thenCompose(
-                                _ -> endpoints.deregister(connection, offered.get(), address));
+                                _ ->
+                                        endpoints.deregister(
+                                                connection.caller(),
+                                                connection.id(),
+                                                offered.get(),
+                                                address));
             }
         }
         return done;
@@ -325,7 +335,10 @@ public final class McpService {
     private McpServer require(Caller caller, Reference reference) {
         return find(caller, reference)
                 .orElseThrow(
-                        () -> new FaultException(new Fault.NotFound(SERVER, reference.toString())));
+                        () ->
+                                new FaultException(
+                                        new Fault.NotFound(
+                                                Topic.MCP_SERVER, reference.toString())));
     }
 
     private Optional<McpServer> find(Caller caller, Reference reference) {
@@ -347,11 +360,12 @@ public final class McpService {
         return UUID.nameUUIDFromBytes((namespace.id() + '/' + name).getBytes(UTF_8)).toString();
     }
 
-    private static <T> CompletionStage<T> refused(String kind, String name, String reason) {
-        return OutcomeStages.refused(new Fault.FailedPrecondition(kind, name, reason));
+    private static <T> CompletionStage<T> refused(Topic topic, String name, String reason) {
+        return OutcomeStages.refused(new Fault.FailedPrecondition(topic, name, reason));
     }
 
     private static FaultException missing(McpServer server, String version) {
-        return new FaultException(new Fault.NotFound(VERSION, version + " of " + server.name()));
+        return new FaultException(
+                new Fault.NotFound(Topic.MCP_VERSION, version + " of " + server.name()));
     }
 }

@@ -3,10 +3,11 @@ package dev.pharos.server.service.mcp;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.naming.Instance;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.OutcomeStages;
-import dev.pharos.server.service.mcp.McpService.Publication;
 import dev.pharos.server.service.mcp.McpSpecification.Endpoints;
 import dev.pharos.server.service.mcp.McpStore.VersionKey;
 import dev.pharos.server.spi.Caller;
@@ -42,19 +43,19 @@ final class McpVersionWriter {
     /**
      * A publication in progress.
      *
+     * @param tools absent, like the resources: an existing version keeps its own
      * @param isListed whether the version exists
      * @param isLatest whether it becomes the latest one
      */
     record Change(
             Caller caller,
             VersionKey key,
-            Publication publication,
+            McpSpecification sent,
+            Optional<String> tools,
+            Optional<String> resources,
+            Optional<Instance.Address> address,
             boolean isListed,
-            boolean isLatest) {
-        McpSpecification sent() {
-            return publication.specification();
-        }
-    }
+            boolean isLatest) {}
 
     McpVersionWriter(
             NodeRuntime runtime,
@@ -70,7 +71,7 @@ final class McpVersionWriter {
     /** Fails: {@code FailedPrecondition} if another request publishes the same version now. */
     CompletionStage<Void> publish(Change change) {
         requireWrite(change.caller(), change.key());
-        if (change.publication().resources().isPresent()) {
+        if (change.resources().isPresent()) {
             access.requireWrite(change.caller(), change.key().resources());
         }
         Optional<Configuration> before = store.find(change.caller(), change.key().description());
@@ -111,12 +112,10 @@ final class McpVersionWriter {
                         .or(() -> before.flatMap(McpSpecification::endpoints))
                         .or(() -> Optional.of(own))
                         .filter(_ -> sent.isRemote()),
-                change.publication()
-                        .tools()
+                change.tools()
                         .map(_ -> change.key().tools().dataId())
                         .or(() -> before.flatMap(McpSpecification::toolsId)),
-                change.publication()
-                        .resources()
+                change.resources()
                         .map(_ -> change.key().resources().dataId())
                         .or(() -> before.flatMap(McpSpecification::resourcesId)),
                 sent.description());
@@ -126,24 +125,24 @@ final class McpVersionWriter {
     private CompletionStage<Void> publishRest(
             Change change, McpSpecification complete, String md5) {
         Caller caller = change.caller();
-        Publication publication = change.publication();
+
         CompletionStage<Void> done =
-                putPart(change, change.key().tools(), publication.tools(), md5)
+                putPart(change, change.key().tools(), change.tools(), md5)
                         .thenCompose(
                                 _ ->
                                         putPart(
                                                 change,
                                                 change.key().resources(),
-                                                publication.resources(),
+                                                change.resources(),
                                                 md5));
-        if (complete.endpoints().isPresent() && publication.address().isPresent()) {
+        if (complete.endpoints().isPresent() && change.address().isPresent()) {
             done =
                     done.thenCompose(
                             _ ->
                                     endpoints.replace(
                                             caller,
                                             complete.endpoints().get().service(),
-                                            publication.address().get()));
+                                            change.address().get()));
         }
         return done.thenCompose(
                 _ ->
@@ -175,7 +174,9 @@ final class McpVersionWriter {
         if (known.isPresent() && !known.get().name().equals(name)) {
             throw new FaultException(
                     new Fault.FailedPrecondition(
-                            "MCP server", name, "another server has the id " + known.get().id()));
+                            Topic.MCP_SERVER,
+                            name,
+                            "another server has the id " + known.get().id()));
         }
     }
 
@@ -242,7 +243,7 @@ final class McpVersionWriter {
 
     private static Fault busy(Change change) {
         return new Fault.FailedPrecondition(
-                "MCP server",
+                Topic.MCP_SERVER,
                 change.sent().name(),
                 "another request is publishing version "
                         + change.sent().number()

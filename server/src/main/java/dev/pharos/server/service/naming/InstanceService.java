@@ -2,6 +2,7 @@ package dev.pharos.server.service.naming;
 
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
@@ -96,7 +97,7 @@ public final class InstanceService {
                 ? persist(caller, service, instance)
                 : OutcomeStages.refused(
                         new Fault.FailedPrecondition(
-                                "service",
+                                Topic.SERVICE,
                                 service.grouped(),
                                 "its instances are ephemeral (expected: an ephemeral instance)"));
     }
@@ -161,7 +162,7 @@ public final class InstanceService {
             Caller caller, ServiceName service, Instance instance, boolean setsEnabled) {
         writer.access().requireWrite(caller, service);
         return stateMachine.findConclusively(service).isEmpty()
-                ? OutcomeStages.refused(new Fault.NotFound("service", service.grouped()))
+                ? OutcomeStages.refused(new Fault.NotFound(Topic.SERVICE, service.grouped()))
                 : overrideAddress(caller, service, instance, setsEnabled);
     }
 
@@ -213,7 +214,7 @@ public final class InstanceService {
                         .flatMap(view -> view.value().find(target));
         if (known.isEmpty()) {
             return OutcomeStages.refused(
-                    new Fault.NotFound("instance", target.ip() + ":" + target.port()));
+                    new Fault.NotFound(Topic.INSTANCE, target.ip() + ":" + target.port()));
         }
         Optional<Fault> fault =
                 validator.addedMetadata(

@@ -3,6 +3,7 @@ package dev.pharos.server.service.naming;
 import dev.pharos.core.access.Action;
 import dev.pharos.core.access.Resource;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
@@ -62,7 +63,7 @@ public final class ServiceCatalogService {
         if (stateMachine.find(service).isPresent()) {
             return OutcomeStages.refused(
                     new Fault.FailedPrecondition(
-                            "service", service.grouped(), "it exists already"));
+                            Topic.SERVICE, service.grouped(), "it exists already"));
         }
         Optional<Fault> fault = validator.createdService(service);
         return fault.isPresent()
@@ -86,7 +87,7 @@ public final class ServiceCatalogService {
         if (used) {
             return OutcomeStages.refused(
                     new Fault.FailedPrecondition(
-                            "service",
+                            Topic.SERVICE,
                             service.grouped(),
                             "it has instances; deregister them first"));
         }
@@ -180,7 +181,7 @@ public final class ServiceCatalogService {
         if (hasHealthCheck(view, target.cluster())) {
             return OutcomeStages.refused(
                     new Fault.FailedPrecondition(
-                            "service",
+                            Topic.SERVICE,
                             service.grouped(),
                             "health cannot be set by hand: cluster "
                                     + target.cluster()
@@ -241,7 +242,9 @@ public final class ServiceCatalogService {
         return find(caller, service)
                 .map(EncodedValue::value)
                 .orElseThrow(
-                        () -> new FaultException(new Fault.NotFound("service", service.grouped())));
+                        () ->
+                                new FaultException(
+                                        new Fault.NotFound(Topic.SERVICE, service.grouped())));
     }
 
     /** Returns the services of a namespace, ordered by group and name. */
@@ -305,7 +308,7 @@ public final class ServiceCatalogService {
             Caller caller, ServiceName service, PersistentCommand.OfService command) {
         return stateMachine.findConclusively(service).isPresent()
                 ? append(caller, command)
-                : OutcomeStages.refused(new Fault.NotFound("service", service.grouped()));
+                : OutcomeStages.refused(new Fault.NotFound(Topic.SERVICE, service.grouped()));
     }
 
     private CompletionStage<Void> append(Caller caller, PersistentCommand.OfService command) {
