@@ -1,32 +1,42 @@
 package dev.pharos.core.access;
 
+import static dev.pharos.core.command.FeatureLevel.ACCOUNTS;
+
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Declaration;
+import dev.pharos.core.command.Declaration.Audit;
+import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.command.Right;
 import dev.pharos.core.config.Author;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Change of users, roles, permissions or the signing key, or an entry of the audit trail.
  *
  * <p>No command shows its secrets as text, because commands end up in log lines.
  */
-public sealed interface AccessCommand {
+public sealed interface AccessCommand extends Command<AccessOutcome> {
     Author author();
 
     long atMillis();
 
     /** Returns the change in words, without secrets. */
-    String change();
+    default String change() {
+        return declaration().line().get();
+    }
 
     /** Creates a user without roles. */
     record CreateUser(String name, String passwordHash, Author author, long atMillis)
             implements AccessCommand {
         @Override
-        public String change() {
-            return "create user " + name;
+        public String toString() {
+            return change();
         }
 
         @Override
-        public String toString() {
-            return change();
+        public Declaration declaration() {
+            return admin(ACCOUNTS, "users", () -> "create user " + name);
         }
     }
 
@@ -34,21 +44,22 @@ public sealed interface AccessCommand {
     record ChangePassword(String name, String passwordHash, Author author, long atMillis)
             implements AccessCommand {
         @Override
-        public String change() {
-            return "change the password of user " + name;
+        public String toString() {
+            return change();
         }
 
         @Override
-        public String toString() {
-            return change();
+        public Declaration declaration() {
+            return declare(
+                    ACCOUNTS, new Right.Owner(name), () -> "change the password of user " + name);
         }
     }
 
     /** Removes a user who is not an administrator. */
     record RemoveUser(String name, Author author, long atMillis) implements AccessCommand {
         @Override
-        public String change() {
-            return "remove user " + name;
+        public Declaration declaration() {
+            return admin(ACCOUNTS, "users", () -> "remove user " + name);
         }
     }
 
@@ -56,13 +67,14 @@ public sealed interface AccessCommand {
     record CreateFirstAdmin(String name, String passwordHash, Author author, long atMillis)
             implements AccessCommand {
         @Override
-        public String change() {
-            return "create the first administrator " + name;
+        public String toString() {
+            return change();
         }
 
         @Override
-        public String toString() {
-            return change();
+        public Declaration declaration() {
+            return declare(
+                    ACCOUNTS, new Right.Anyone(), () -> "create the first administrator " + name);
         }
     }
 
@@ -70,8 +82,8 @@ public sealed interface AccessCommand {
     record GrantRole(String role, String user, Author author, long atMillis)
             implements AccessCommand {
         @Override
-        public String change() {
-            return "grant role " + role + " to user " + user;
+        public Declaration declaration() {
+            return admin(ACCOUNTS, "roles", () -> "grant role " + role + " to user " + user);
         }
     }
 
@@ -83,9 +95,13 @@ public sealed interface AccessCommand {
     record RevokeRole(String role, Optional<String> user, Author author, long atMillis)
             implements AccessCommand {
         @Override
-        public String change() {
-            return user.map(one -> "revoke role " + role + " from user " + one)
-                    .orElse("remove role " + role);
+        public Declaration declaration() {
+            return admin(
+                    ACCOUNTS,
+                    "roles",
+                    () ->
+                            user.map(one -> "revoke role " + role + " from user " + one)
+                                    .orElse("remove role " + role));
         }
     }
 
@@ -93,13 +109,8 @@ public sealed interface AccessCommand {
     record GrantPermission(Permission permission, Author author, long atMillis)
             implements AccessCommand {
         @Override
-        public String change() {
-            return "allow role "
-                    + permission.role()
-                    + " "
-                    + permission.action()
-                    + " on "
-                    + permission.resource();
+        public Declaration declaration() {
+            return admin(ACCOUNTS, "permissions", () -> allow(permission));
         }
     }
 
@@ -107,13 +118,8 @@ public sealed interface AccessCommand {
     record RevokePermission(Permission permission, Author author, long atMillis)
             implements AccessCommand {
         @Override
-        public String change() {
-            return "no longer allow role "
-                    + permission.role()
-                    + " "
-                    + permission.action()
-                    + " on "
-                    + permission.resource();
+        public Declaration declaration() {
+            return admin(ACCOUNTS, "permissions", () -> "no longer " + allow(permission));
         }
     }
 
@@ -125,16 +131,34 @@ public sealed interface AccessCommand {
      */
     record SetSigningKey(String key, Author author, long atMillis) implements AccessCommand {
         @Override
-        public String change() {
-            return "generate the key that signs tokens";
+        public String toString() {
+            return change();
         }
 
         @Override
-        public String toString() {
-            return change();
+        public Declaration declaration() {
+            return admin(ACCOUNTS, "the signing key", () -> "generate the key that signs tokens");
         }
     }
 
     /** Adds an entry to the audit trail, for a change of another kind that has been made. */
-    record RecordChange(String change, Author author, long atMillis) implements AccessCommand {}
+    record RecordChange(String change, Author author, long atMillis) implements AccessCommand {
+        @Override
+        public Declaration declaration() {
+            return admin(ACCOUNTS, "the audit trail", () -> change);
+        }
+    }
+
+    private static Declaration admin(FeatureLevel level, String subject, Supplier<String> line) {
+        return declare(level, new Right.Admin(subject), line);
+    }
+
+    /** {@link AccessState} itself adds each of these commands to the audit trail. */
+    private static Declaration declare(FeatureLevel level, Right right, Supplier<String> line) {
+        return new Declaration(level, right, Audit.LOG_FILE, line);
+    }
+
+    private static String allow(Permission one) {
+        return "allow role " + one.role() + " " + one.action() + " on " + one.resource();
+    }
 }

@@ -10,6 +10,7 @@ import dev.pharos.core.access.AccessCommand.RemoveUser;
 import dev.pharos.core.access.AccessCommand.RevokePermission;
 import dev.pharos.core.access.AccessCommand.RevokeRole;
 import dev.pharos.core.access.AccessCommand.SetSigningKey;
+import dev.pharos.core.command.Subject;
 import dev.pharos.core.memory.ImmutableTreeMap;
 import dev.pharos.core.model.Fault;
 import java.util.List;
@@ -22,7 +23,10 @@ import java.util.Optional;
  * <p>Limit: {@value #USERS_MAX} users, {@value #PERMISSIONS_MAX} permissions, {@value #ROLES_MAX}
  * roles of a user, and the last {@value #AUDIT_MAX} entries of the audit trail.
  */
-public final class AccessState {
+public final class AccessState implements Subject.State<AccessCommand, AccessView> {
+    public static final Subject<AccessCommand, AccessView> SUBJECT =
+            new Subject<>("access", AccessCommand.class, AccessState::new);
+
     static final int USERS_MAX = 10_000;
     static final int PERMISSIONS_MAX = 20_000;
     static final int ROLES_MAX = 100;
@@ -37,6 +41,7 @@ public final class AccessState {
     private boolean isClaimed;
     private long lastEntry;
 
+    @Override
     public AccessOutcome apply(AccessCommand command) {
         AccessOutcome outcome = change(command);
         if (outcome instanceof AccessOutcome.Done) {
@@ -45,11 +50,12 @@ public final class AccessState {
         return outcome;
     }
 
+    @Override
     public AccessView view() {
         return new AccessView(users, permissions, signingKey, isClaimed, audit, lastEntry);
     }
 
-    /** Replaces the state. */
+    @Override
     public void restore(AccessView view) {
         users = view.users();
         permissions = view.permissions();

@@ -1,5 +1,6 @@
 package dev.pharos.core.access;
 
+import dev.pharos.core.model.Resource;
 import java.util.List;
 import java.util.stream.Stream;
 

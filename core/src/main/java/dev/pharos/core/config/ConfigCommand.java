@@ -1,18 +1,26 @@
 package dev.pharos.core.config;
 
+import static dev.pharos.core.command.FeatureLevel.FIRST;
+
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Declaration;
+import dev.pharos.core.command.Declaration.Audit;
+import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.command.Right;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Resource;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
- * Durable change of configurations or namespaces. The outcome depends only on the state that the
- * command is applied to, so all nodes reach the same result.
+ * Durable change of configurations or namespaces.
  *
  * <p>Unit: {@code atMillis} is milliseconds since 1970, set by the {@code service} package; it is
  * only recorded and shown.
  */
-public sealed interface ConfigCommand {
+public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     long atMillis();
 
     /** Returns the upper bound of the memory that this command adds to the state. Unit: bytes. */
@@ -63,6 +71,19 @@ public sealed interface ConfigCommand {
                     + gray.map(GrayRelease.Rule::bytes).orElse(0L)
                     + 2 * author.bytes();
         }
+
+        @Override
+        public Declaration declaration() {
+            return ofConfig(
+                    FIRST,
+                    key,
+                    () ->
+                            "publish config="
+                                    + key
+                                    + gray.map(rule -> " gray=" + rule.name()).orElse("")
+                                    + " md5="
+                                    + content.md5());
+        }
     }
 
     /**
@@ -87,16 +108,31 @@ public sealed interface ConfigCommand {
     }
 
     /** Removes the formal version and keeps gray releases; succeeds when there is none. */
-    record Remove(ConfigKey key, Author author, long atMillis) implements ConfigCommand {}
+    record Remove(ConfigKey key, Author author, long atMillis) implements ConfigCommand {
+        @Override
+        public Declaration declaration() {
+            return ofConfig(FIRST, key, () -> "remove config=" + key);
+        }
+    }
 
     /** Removes a gray release by its name. Fails: {@code NotFound}. */
     record RemoveGray(ConfigKey key, String name, Author author, long atMillis)
-            implements ConfigCommand {}
+            implements ConfigCommand {
+        @Override
+        public Declaration declaration() {
+            return ofConfig(FIRST, key, () -> "remove config=" + key + " gray=" + name);
+        }
+    }
 
     /**
      * Removes history rows that are older, and those beyond the newest {@code keepMax} of each key.
      */
-    record PurgeHistory(long beforeMillis, int keepMax, long atMillis) implements ConfigCommand {}
+    record PurgeHistory(long beforeMillis, int keepMax, long atMillis) implements ConfigCommand {
+        @Override
+        public Declaration declaration() {
+            return ofHistory(FIRST, "purge-history");
+        }
+    }
 
     /**
      * Removes the oldest history rows of all configurations until both limits hold. The limits are
@@ -106,7 +142,12 @@ public sealed interface ConfigCommand {
      * @param keepBytes maximum memory for the rows
      * @param keepSize maximum size of their stored bodies
      */
-    record TrimHistory(long keepBytes, long keepSize, long atMillis) implements ConfigCommand {}
+    record TrimHistory(long keepBytes, long keepSize, long atMillis) implements ConfigCommand {
+        @Override
+        public Declaration declaration() {
+            return ofHistory(FIRST, "trim-history");
+        }
+    }
 
     /** Sets the capacity of a group or a namespace. */
     record LimitCapacity(Capacity.Subject subject, Capacity.Update update, long atMillis)
@@ -114,6 +155,15 @@ public sealed interface ConfigCommand {
         @Override
         public long bytes() {
             return subject.bytes();
+        }
+
+        @Override
+        public Declaration declaration() {
+            return new Declaration(
+                    FIRST,
+                    new Right.Admin("capacities"),
+                    Audit.TRAIL,
+                    () -> "limit-capacity " + subject.kind().name() + "=" + subject.name());
         }
     }
 
@@ -123,6 +173,11 @@ public sealed interface ConfigCommand {
         @Override
         public long bytes() {
             return NamespaceDefinition.bytes(namespace, name, desc);
+        }
+
+        @Override
+        public Declaration declaration() {
+            return ofNamespace(FIRST, () -> "create-namespace id=" + namespace + " name=" + name);
         }
     }
 
@@ -143,10 +198,32 @@ public sealed interface ConfigCommand {
         public long bytes() {
             return NamespaceDefinition.bytes(namespace, name, desc);
         }
+
+        @Override
+        public Declaration declaration() {
+            return ofNamespace(FIRST, () -> "update-namespace id=" + namespace + " name=" + name);
+        }
     }
 
     /**
      * Removes a namespace, but not its services and configurations; succeeds when there is none.
      */
-    record RemoveNamespace(Namespace namespace, long atMillis) implements ConfigCommand {}
+    record RemoveNamespace(Namespace namespace, long atMillis) implements ConfigCommand {
+        @Override
+        public Declaration declaration() {
+            return ofNamespace(FIRST, () -> "remove-namespace id=" + namespace);
+        }
+    }
+
+    private static Declaration ofConfig(FeatureLevel level, ConfigKey key, Supplier<String> line) {
+        return new Declaration(level, new Right.Write(Resource.of(key)), Audit.HISTORY, line);
+    }
+
+    private static Declaration ofHistory(FeatureLevel level, String line) {
+        return new Declaration(level, new Right.Admin("the history"), Audit.LOG_FILE, () -> line);
+    }
+
+    private static Declaration ofNamespace(FeatureLevel level, Supplier<String> line) {
+        return new Declaration(level, new Right.Admin("namespaces"), Audit.TRAIL, line);
+    }
 }

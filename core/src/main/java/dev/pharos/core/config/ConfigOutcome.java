@@ -1,9 +1,11 @@
 package dev.pharos.core.config;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
+import java.util.Optional;
 
 /** Result of a {@link ConfigCommand}. */
-public sealed interface ConfigOutcome {
+public sealed interface ConfigOutcome extends Outcome {
     /**
      * The command was applied.
      *
@@ -13,4 +15,9 @@ public sealed interface ConfigOutcome {
 
     /** The command was refused and changed nothing. */
     record Refused(Fault fault) implements ConfigOutcome {}
+
+    @Override
+    default Optional<Fault> refusal() {
+        return this instanceof Refused(Fault fault) ? Optional.of(fault) : Optional.empty();
+    }
 }

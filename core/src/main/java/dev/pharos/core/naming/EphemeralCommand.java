@@ -20,6 +20,26 @@ public sealed interface EphemeralCommand {
         return 0;
     }
 
+    /** Returns the change in words, for the log file. */
+    default String line() {
+        return switch (this) {
+            case Register(var service, var client, var instances, _, _) ->
+                    (instances.isEmpty() ? "deregister" : "register")
+                            + " service="
+                            + service
+                            + Instance.Address.listed(
+                                    instances.stream().map(Instance::address).toList())
+                            + " ephemeral=true client="
+                            + client;
+            case Deregister(var service, var client, _, _) ->
+                    "deregister service=" + service + " ephemeral=true client=" + client;
+            case Renew(var service, var client, _) ->
+                    "renew service=" + service + " client=" + client;
+            case Disconnect disconnect -> "disconnect client=" + disconnect.client();
+            case Sweep _ -> "sweep";
+        };
+    }
+
     /**
      * Registers all instances of a client for a service. Replaces its earlier ones; an empty list
      * deregisters them.

@@ -1,8 +1,11 @@
 package dev.pharos.core.naming;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ServiceName;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -111,6 +114,18 @@ public record Instance(
             }
             int byPort = Integer.compare(port, other.port);
             return byPort != 0 ? byPort : cluster.compareTo(other.cluster);
+        }
+
+        /**
+         * Returns the part of a log line that lists addresses; of more than three, their number.
+         */
+        static String listed(List<Address> all) {
+            return " instance="
+                    + (all.size() > 3
+                            ? all.size() + " of them"
+                            : all.stream()
+                                    .map(one -> one.ip + ":" + one.port)
+                                    .collect(joining(",")));
         }
     }
 }

@@ -1,14 +1,26 @@
 package dev.pharos.core.naming;
 
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
+import java.util.Optional;
 
 /** Result of a command. */
-public sealed interface NamingOutcome {
+public sealed interface NamingOutcome extends Outcome {
     NamingOutcome DONE = new Done();
 
     /** The command was applied, even if nothing had to change. */
-    record Done() implements NamingOutcome {}
+    record Done() implements NamingOutcome {
+        @Override
+        public Optional<Fault> refusal() {
+            return Optional.empty();
+        }
+    }
 
     /** The command was refused and changed nothing. */
-    record Refused(Fault fault) implements NamingOutcome {}
+    record Refused(Fault fault) implements NamingOutcome {
+        @Override
+        public Optional<Fault> refusal() {
+            return Optional.of(fault);
+        }
+    }
 }

@@ -89,6 +89,27 @@ public enum NamingSetting {
         return type.expected(min);
     }
 
+    /** Returns the log line of a change, which notes if this setting is only stored. */
+    public String line(String value) {
+        boolean hasEffect =
+                switch (this) {
+                    case HEARTBEAT_INTERVAL,
+                            HEALTH_CHECKS,
+                            PUSH,
+                            HEALTH_CHECK_THRESHOLD,
+                            HTTP_CHECK_INTERVALS,
+                            TCP_CHECK_INTERVALS,
+                            MYSQL_CHECK_INTERVALS,
+                            LIGHT_HEARTBEATS,
+                            LIMITED_PATHS,
+                            STATUS,
+                            EPHEMERAL ->
+                            true;
+                    default -> false;
+                };
+        return "set-switch " + wireName + "=" + value + (hasEffect ? "" : " (without effect here)");
+    }
+
     /** Finds a setting by its name on the wire. */
     public static Optional<NamingSetting> find(String wireName) {
         for (NamingSetting one : values()) {

@@ -1,26 +1,40 @@
 package dev.pharos.core.naming;
 
+import static dev.pharos.core.command.Declaration.Audit.LOG_FILE;
+import static dev.pharos.core.command.Declaration.Audit.TRAIL;
+import static dev.pharos.core.command.FeatureLevel.FIRST;
+import static dev.pharos.core.naming.Instance.Address.listed;
+
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Declaration;
+import dev.pharos.core.command.Declaration.Audit;
+import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.command.Right;
 import dev.pharos.core.memory.MemorySize;
+import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Durable change of services, persistent instances, overrides or naming settings. The outcome
- * depends only on durable state, so all nodes reach the same one. Conditions on ephemeral instances
- * must be checked before the command is appended to the log.
+ * depends only on durable state: conditions on ephemeral instances must be checked before the
+ * command is appended to the log.
  */
-public sealed interface PersistentCommand {
+public sealed interface PersistentCommand extends Command<NamingOutcome> {
 
     /** Returns the upper bound of the memory that this command adds to the state. Unit: bytes. */
     default long bytes() {
         return 0;
     }
 
-    /** Command for one service. */
+    /**
+     * Command for one service. Registrations and health are not audited: programs send too many.
+     */
     sealed interface OfService extends PersistentCommand {
         ServiceName service();
     }
@@ -29,7 +43,13 @@ public sealed interface PersistentCommand {
      * Changes a naming setting of all nodes. {@code value} is in the normal form that {@link
      * NamingSetting#parse} returns.
      */
-    record ChangeSetting(NamingSetting setting, String value) implements PersistentCommand {}
+    record ChangeSetting(NamingSetting setting, String value) implements PersistentCommand {
+        @Override
+        public Declaration declaration() {
+            return new Declaration(
+                    FIRST, new Right.Admin("settings of naming"), TRAIL, () -> setting.line(value));
+        }
+    }
 
     /** Registers a persistent instance, or replaces the one at its address. */
     record Persist(ServiceName service, Instance instance) implements OfService {
@@ -37,16 +57,41 @@ public sealed interface PersistentCommand {
         public long bytes() {
             return ServiceState.bytes(service) + instance.bytes();
         }
+
+        @Override
+        public Declaration declaration() {
+            return declare(
+                    this,
+                    FIRST,
+                    LOG_FILE,
+                    "register",
+                    () -> listed(List.of(instance.address())) + " ephemeral=false");
+        }
     }
 
     /** Deregisters a persistent instance. */
-    record Unpersist(ServiceName service, String ip, int port) implements OfService {}
+    record Unpersist(ServiceName service, String ip, int port) implements OfService {
+        @Override
+        public Declaration declaration() {
+            return declare(
+                    this,
+                    FIRST,
+                    LOG_FILE,
+                    "deregister",
+                    () -> " instance=" + ip + ":" + port + " ephemeral=false");
+        }
+    }
 
     /** Creates a service without instances. */
     record CreateService(ServiceName service, ServiceDefinition definition) implements OfService {
         @Override
         public long bytes() {
             return ServiceState.bytes(service) + definition.bytes();
+        }
+
+        @Override
+        public Declaration declaration() {
+            return declare(this, FIRST, TRAIL, "create-service", () -> "");
         }
     }
 
@@ -56,16 +101,31 @@ public sealed interface PersistentCommand {
         public long bytes() {
             return ServiceState.bytes(service) + definition.bytes();
         }
+
+        @Override
+        public Declaration declaration() {
+            return declare(this, FIRST, TRAIL, "update-service", () -> "");
+        }
     }
 
     /** Deletes a service. */
-    record RemoveService(ServiceName service) implements OfService {}
+    record RemoveService(ServiceName service) implements OfService {
+        @Override
+        public Declaration declaration() {
+            return declare(this, FIRST, TRAIL, "remove-service", () -> "");
+        }
+    }
 
     /** Replaces the settings of a service's cluster of instances. */
     record UpdateCluster(ServiceName service, InstanceCluster cluster) implements OfService {
         @Override
         public long bytes() {
             return ServiceState.bytes(service) + cluster.bytes();
+        }
+
+        @Override
+        public Declaration declaration() {
+            return declare(this, FIRST, TRAIL, "update-pool", () -> " pool=" + cluster.name());
         }
     }
 
@@ -80,6 +140,16 @@ public sealed interface PersistentCommand {
         @Override
         public long bytes() {
             return ServiceState.bytes(service) + targets.size() * override.bytes();
+        }
+
+        @Override
+        public Declaration declaration() {
+            return declare(
+                    this,
+                    FIRST,
+                    TRAIL,
+                    "amend",
+                    () -> listed(targets) + changed(override.enabled(), override.weight()));
         }
     }
 
@@ -100,6 +170,16 @@ public sealed interface PersistentCommand {
                     + InstanceOverride.NONE.bytes()
                     + metadata.map(MemorySize::of).orElse(0L);
         }
+
+        @Override
+        public Declaration declaration() {
+            return declare(
+                    this,
+                    FIRST,
+                    TRAIL,
+                    "amend",
+                    () -> listed(List.of(target)) + changed(enabled, weight));
+        }
     }
 
     /** Adds metadata to the overrides of these addresses. */
@@ -117,6 +197,16 @@ public sealed interface PersistentCommand {
             long each = InstanceOverride.NONE.bytes() + MemorySize.of(metadata);
             return ServiceState.bytes(service) + targets.size() * each;
         }
+
+        @Override
+        public Declaration declaration() {
+            return declare(
+                    this,
+                    FIRST,
+                    TRAIL,
+                    "merge-metadata",
+                    () -> listed(targets) + " keys=" + metadata.size());
+        }
     }
 
     /** Removes metadata keys from the overrides of these addresses. */
@@ -125,6 +215,16 @@ public sealed interface PersistentCommand {
         public DropMetadata {
             targets = List.copyOf(targets);
             keys = List.copyOf(keys);
+        }
+
+        @Override
+        public Declaration declaration() {
+            return declare(
+                    this,
+                    FIRST,
+                    TRAIL,
+                    "drop-metadata",
+                    () -> listed(targets) + " keys=" + keys.size());
         }
     }
 
@@ -138,9 +238,41 @@ public sealed interface PersistentCommand {
         public RemoveOverrides {
             expected = Collections.unmodifiableNavigableMap(new TreeMap<>(expected));
         }
+
+        @Override
+        public Declaration declaration() {
+            return declare(
+                    this, FIRST, TRAIL, "forget-amendments", () -> " instances=" + expected.size());
+        }
     }
 
     /** Sets the health of a persistent instance, as a result of health checks. */
     record MarkHealth(ServiceName service, Instance.Address target, boolean healthy)
-            implements OfService {}
+            implements OfService {
+        @Override
+        public Declaration declaration() {
+            return declare(
+                    this,
+                    FIRST,
+                    LOG_FILE,
+                    "mark-health",
+                    () -> listed(List.of(target)) + " healthy=" + healthy);
+        }
+    }
+
+    private static Declaration declare(
+            OfService command,
+            FeatureLevel level,
+            Audit audit,
+            String verb,
+            Supplier<String> rest) {
+        Right right = new Right.Write(Resource.of(command.service()));
+        return new Declaration(
+                level, right, audit, () -> verb + " service=" + command.service() + rest.get());
+    }
+
+    private static String changed(Optional<Boolean> enabled, Optional<Double> weight) {
+        return enabled.map(on -> " enabled=" + on).orElse("")
+                + weight.map(value -> " weight=" + value).orElse("");
+    }
 }

@@ -15,6 +15,7 @@ import dev.pharos.core.config.Author;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
 import java.util.List;
 import java.util.Optional;

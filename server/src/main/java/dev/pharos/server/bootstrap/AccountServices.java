@@ -1,5 +1,7 @@
 package dev.pharos.server.bootstrap;
 
+import dev.pharos.core.access.AccessState;
+import dev.pharos.core.access.AccessView;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.account.AccessWriter;
 import dev.pharos.server.service.account.AccountService;
@@ -8,9 +10,9 @@ import dev.pharos.server.service.account.AuditService;
 import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.UpgradeStatus;
-import dev.pharos.server.state.AccessStateMachine;
+import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.StateMachines;
+import dev.pharos.server.state.SubjectMachine;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -21,15 +23,15 @@ record AccountServices(
         LoginService logins,
         AccountService accounts,
         AuditService audit,
-        AccessStateMachine stateMachine) {
+        SubjectMachine<?, AccessView> stateMachine) {
     static AccountServices of(
             NodeRuntime runtime,
             CommandLog log,
             StateMachines stateMachines,
-            UpgradeStatus upgrade,
+            LevelGate gate,
             LoginService.Settings settings) {
-        AccessStateMachine stateMachine = stateMachines.access();
-        AccessWriter writer = new AccessWriter(runtime, log, stateMachine, upgrade);
+        SubjectMachine<?, AccessView> stateMachine = stateMachines.of(AccessState.SUBJECT);
+        AccessWriter writer = new AccessWriter(runtime, log, stateMachine::view, gate);
         AccessControl access = new AccessControl(stateMachine::view, writer);
         LoginService logins = new LoginService(runtime, stateMachine, writer, settings);
         return new AccountServices(

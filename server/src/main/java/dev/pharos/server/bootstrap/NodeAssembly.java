@@ -36,15 +36,16 @@ import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.EphemeralCommandLog;
 import dev.pharos.server.spi.FormationControl;
+import dev.pharos.server.spi.MemberLevels;
 import dev.pharos.server.spi.NacosAccounts;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Prober;
 import dev.pharos.server.spi.StateMemoryLimits;
-import dev.pharos.server.spi.UpgradeStatus;
-import dev.pharos.server.state.AccessStateMachine;
 import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
+import dev.pharos.server.state.SubjectMachine;
 import dev.pharos.server.tls.TlsPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -100,8 +101,13 @@ public final class NodeAssembly implements AutoCloseable {
                 new StateMachines(
                         naming,
                         configs,
-                        new AccessStateMachine(runtime, componentSettings.state()));
-        DurableLog log = restoreState(storage, stateMachines);
+                        SubjectMachine.of(
+                                runtime, componentSettings.state(), storage.subjects().all()));
+        LevelGate gate =
+                new LevelGate(
+                        components.cluster().map(ClusterRuntime::levels).orElse(MemberLevels.ALONE),
+                        stateMachines);
+        DurableLog log = restoreState(storage, stateMachines).behind(gate);
         EphemeralCommandLog ephemeral = ephemeral(naming);
 
         // Services for all client APIs.
@@ -113,10 +119,7 @@ public final class NodeAssembly implements AutoCloseable {
                         stateMachines,
                         dispatcher,
                         memory(),
-                        components
-                                .cluster()
-                                .map(ClusterRuntime::upgrade)
-                                .orElse(UpgradeStatus.COMPLETE));
+                        gate);
         log.accounts().ifPresent(nacosAccounts -> syncAccounts(nacosAccounts, services));
         NodeInfo info = nodeInfo(log, stateMachines, dispatcher);
 

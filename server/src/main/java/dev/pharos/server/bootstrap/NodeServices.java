@@ -24,8 +24,8 @@ import dev.pharos.server.spi.DatabaseControl;
 import dev.pharos.server.spi.EphemeralCommandLog;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RaftControl;
-import dev.pharos.server.spi.UpgradeStatus;
 import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.StateMachines;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -59,12 +59,12 @@ record NodeServices(
             StateMachines stateMachines,
             PushDispatcher dispatcher,
             MemoryMonitor memory,
-            UpgradeStatus upgrade) {
+            LevelGate gate) {
         CommandLog durable = logs.durable().services();
         CommandLog configs = logs.durable().configs();
         AccountServices accounts =
                 AccountServices.of(
-                        runtime, durable, stateMachines, upgrade, components.auth().tokens());
+                        runtime, durable, stateMachines, gate, components.auth().tokens());
         ConfigStateMachine configStateMachine = stateMachines.configs();
         NamingValidator validator = components.namingValidator();
         ConfigValidator configValidator = components.configValidator();

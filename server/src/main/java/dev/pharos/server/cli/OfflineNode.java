@@ -11,10 +11,10 @@ import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.spi.BackupSource;
-import dev.pharos.server.state.AccessStateMachine;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
+import dev.pharos.server.state.SubjectMachine;
 import dev.pharos.server.storage.mysql.ConflictException;
 import dev.pharos.server.storage.mysql.ConflictPolicy;
 import java.io.IOException;
@@ -85,7 +85,8 @@ public final class OfflineNode implements AutoCloseable {
                                     components.state(),
                                     dispatcher,
                                     storage.historyStore()),
-                            new AccessStateMachine(runtime, components.state()));
+                            SubjectMachine.of(
+                                    runtime, components.state(), storage.subjects().all()));
             state.announceChanges(false);
             return new OfflineNode(runtime, storage, storage.start(runtime, state, meters.log()));
         } catch (ConflictException e) {

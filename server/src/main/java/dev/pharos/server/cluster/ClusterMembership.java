@@ -8,15 +8,14 @@ import dev.pharos.core.model.RaftRole;
 import dev.pharos.core.model.SeedNode;
 import dev.pharos.core.model.SeedNodes;
 import dev.pharos.server.cluster.ClusterStateFile.Stage;
-import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
 import dev.pharos.server.spi.FormationControl;
+import dev.pharos.server.spi.MemberLevels;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StateMemoryLimits;
-import dev.pharos.server.spi.UpgradeStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -24,7 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -42,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread: rounds run one after the other, and may block. All other methods may be called from
  * any thread.
  */
-public final class ClusterMembership implements UpgradeStatus, FormationControl, AutoCloseable {
+public final class ClusterMembership implements MemberLevels, FormationControl, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
 
     private final NodeRuntime runtime;
@@ -259,33 +261,23 @@ public final class ClusterMembership implements UpgradeStatus, FormationControl,
         return smallest;
     }
 
+    /** A node that has not learnt the members from the log yet takes them from the reports. */
     @Override
-    public Optional<String> pendingReason() {
+    public List<Member> others() {
         Map<NodeId, NodeReport> last = reports.lastReports();
-        for (NodeId voter : voters()) {
-            NodeReport report = last.get(voter);
-            if (!voter.equals(self.id()) && (report == null || isOlder(report))) {
-                NodeAddress known = stateFile.content().known().get(voter);
-                return Optional.of(
-                        "the node "
-                                + (known == null ? voter : known)
-                                + (report == null
-                                        ? " has not said yet which release it runs"
-                                        : " runs an earlier release"));
-            }
+        Set<NodeId> members = new TreeSet<>(voters());
+        if (members.isEmpty()) {
+            last.values().forEach(report -> members.addAll(report.voters()));
         }
-        return Optional.empty();
+        members.remove(self.id());
+        return members.stream().map(id -> member(id, last.get(id))).toList();
     }
 
-    @Override
-    public boolean hasOlderMember() {
-        List<NodeId> voters = voters();
-        return reports.lastReports().entrySet().stream()
-                .anyMatch(one -> voters.contains(one.getKey()) && isOlder(one.getValue()));
-    }
-
-    private static boolean isOlder(NodeReport report) {
-        return report.generation() < CommandBatchCodec.GENERATION;
+    private Member member(NodeId id, @Nullable NodeReport report) {
+        NodeAddress known = stateFile.content().known().get(id);
+        return new Member(
+                String.valueOf(known == null ? id : known),
+                report == null ? OptionalInt.empty() : OptionalInt.of(report.level()));
     }
 
     /** Returns why there is no leader, as far as this node can see. */

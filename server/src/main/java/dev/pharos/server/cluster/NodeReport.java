@@ -1,11 +1,11 @@
 package dev.pharos.server.cluster;
 
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.RaftRole;
 import dev.pharos.core.model.SeedNodes;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
-import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
 import dev.pharos.server.spi.StateMemoryLimits;
 import java.nio.ByteBuffer;
@@ -25,8 +25,7 @@ import java.util.Optional;
  * @param status its Raft status; absent before it takes part
  * @param voters the voting members that it knows
  * @param memory its memory limits; absent in reports of earlier versions, which ignore this field
- * @param generation of commands that the node can read, see {@link CommandBatchCodec#GENERATION};
- *     absent in reports of earlier versions
+ * @param level number of its {@link FeatureLevel}; a report without one has the first level
  */
 record NodeReport(
         Optional<String> cluster,
@@ -37,9 +36,8 @@ record NodeReport(
         Optional<RaftStatus> status,
         List<NodeId> voters,
         Optional<StateMemoryLimits> memory,
-        int generation) {
+        int level) {
     private static final int VERSION = 1;
-    private static final int WITHOUT_GENERATION = 1;
 
     NodeReport {
         voters = List.copyOf(voters);
@@ -64,7 +62,7 @@ record NodeReport(
                 status,
                 voters,
                 memory,
-                CommandBatchCodec.GENERATION);
+                FeatureLevel.CURRENT.number());
     }
 
     /**
@@ -88,7 +86,7 @@ record NodeReport(
                                         Duration.ZERO,
                                         Duration.ZERO));
         return new NodeReport(
-                cluster, seeds, source, empty, excluded, rough, voters, memory, generation);
+                cluster, seeds, source, empty, excluded, rough, voters, memory, level);
     }
 
     byte[] encode() {
@@ -102,7 +100,7 @@ record NodeReport(
         out.optional(status, NodeReport::write);
         out.each(voters, (o, id) -> o.text(id.value()));
         out.optional(memory, NodeReport::write);
-        out.int32(generation);
+        out.int32(level);
         return out.toBytes();
     }
 
@@ -138,7 +136,7 @@ record NodeReport(
                 in.optional(NodeReport::raftStatus),
                 in.each(NodeReport::id),
                 in.hasMore() ? in.optional(NodeReport::memory) : Optional.empty(),
-                in.hasMore() ? in.int32() : WITHOUT_GENERATION);
+                in.hasMore() ? in.int32() : FeatureLevel.FIRST.number());
     }
 
     private static SeedNodes nodes(ByteReader in) {

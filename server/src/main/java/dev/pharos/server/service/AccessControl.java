@@ -3,11 +3,12 @@ package dev.pharos.server.service;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.Action;
 import dev.pharos.core.access.Permission;
-import dev.pharos.core.access.Resource;
 import dev.pharos.core.access.User;
+import dev.pharos.core.command.Right;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.spi.Caller;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class AccessControl {
     }
 
     /** Returns the trail that records what callers have changed. */
-    public AuditTrail audit() {
+    AuditTrail audit() {
         return audit;
     }
 
@@ -46,6 +47,16 @@ public final class AccessControl {
         if (!permits(caller, action, resource)) {
             String verb = action == Action.READ ? "read" : "change";
             throw new FaultException(new Fault.Denied(verb, resource.toString()));
+        }
+    }
+
+    void require(Caller caller, Right right) {
+        switch (right) {
+            case Right.Write(Resource resource) -> require(caller, Action.WRITE, resource);
+            case Right.Admin(String subject) -> requireAdmin(caller, subject);
+            case Right.Owner(String user) when !user.equals(caller.user()) ->
+                    requireAdmin(caller, "users");
+            case Right.Owner _, Right.Anyone _ -> {}
         }
     }
 

@@ -1,11 +1,12 @@
 package dev.pharos.server.service;
 
-import dev.pharos.core.config.ConfigOutcome;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.core.naming.NamingOutcome;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts refused outcomes of the state machines to stages that fail with {@link FaultException}.
@@ -13,22 +14,21 @@ import java.util.concurrent.CompletionStage;
 public final class OutcomeStages {
     private OutcomeStages() {}
 
-    public static CompletionStage<Void> of(CompletionStage<NamingOutcome> outcome) {
-        return outcome.thenCompose(
-                done ->
-                        switch (done) {
-                            case NamingOutcome.Done _ -> CompletableFuture.completedStage(null);
-                            case NamingOutcome.Refused refused -> refused(refused.fault());
-                        });
+    /** Returns the outcome unless it is a refusal. */
+    public static <O extends Outcome> CompletionStage<O> applied(CompletionStage<O> outcome) {
+        return outcome.thenCompose(done -> result(done, done));
     }
 
-    public static CompletionStage<Void> ofConfig(CompletionStage<ConfigOutcome> outcome) {
-        return outcome.thenCompose(
-                done ->
-                        switch (done) {
-                            case ConfigOutcome.Done _ -> CompletableFuture.completedStage(null);
-                            case ConfigOutcome.Refused refused -> refused(refused.fault());
-                        });
+    public static CompletionStage<Void> of(CompletionStage<? extends Outcome> outcome) {
+        return outcome.thenCompose(done -> result(done, null));
+    }
+
+    private static <T extends @Nullable Object> CompletionStage<T> result(
+            Outcome outcome, T value) {
+        Optional<Fault> refusal = outcome.refusal();
+        return refusal.isPresent()
+                ? refused(refusal.get())
+                : CompletableFuture.completedStage(value);
     }
 
     public static <T> CompletionStage<T> refused(Fault fault) {

@@ -1,11 +1,7 @@
 package dev.pharos.server.spi;
 
-import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessOutcome;
-import dev.pharos.core.config.ConfigCommand;
-import dev.pharos.core.config.ConfigOutcome;
-import dev.pharos.core.naming.NamingOutcome;
-import dev.pharos.core.naming.PersistentCommand;
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -16,11 +12,7 @@ import java.util.concurrent.CompletionStage;
  * (nothing was started), or {@code OutcomeUnknown}. Thread: any; never blocks.
  */
 public interface CommandLog extends AutoCloseable {
-    CompletionStage<NamingOutcome> append(PersistentCommand command);
-
-    CompletionStage<ConfigOutcome> append(ConfigCommand command);
-
-    CompletionStage<AccessOutcome> append(AccessCommand command);
+    <O extends Outcome> CompletionStage<O> append(Command<O> command);
 
     /** Completes once this node has applied everything that was committed before the call. */
     CompletionStage<Void> barrier();

@@ -1,12 +1,10 @@
 package dev.pharos.server.spi;
 
-import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessOutcome;
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.CommitStamp;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigOutcome;
-import dev.pharos.core.naming.NamingOutcome;
-import dev.pharos.core.naming.PersistentCommand;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -19,13 +17,9 @@ import java.util.concurrent.CompletionStage;
 public interface CommitHandler {
     int APPLYING_MAX = 1 << 10;
 
-    CompletionStage<NamingOutcome> committed(PersistentCommand command);
+    <O extends Outcome> CompletionStage<O> committed(Command<O> command);
 
-    CompletionStage<ConfigOutcome> committed(ConfigCommand command);
-
-    CompletionStage<AccessOutcome> committed(AccessCommand command);
-
-    /** Like {@link #committed(ConfigCommand)}, with the numbers that the log has assigned. */
+    /** Like {@link #committed(Command)}, with the numbers that the log has assigned. */
     default CompletionStage<ConfigOutcome> committed(ConfigCommand command, CommitStamp stamp) {
         return committed(command);
     }
@@ -37,5 +31,12 @@ public interface CommitHandler {
      */
     default void batch(Runnable handingOver) {
         handingOver.run();
+    }
+
+    /** Gives the outcome of a state machine the type that its command declares. */
+    @SuppressWarnings("unchecked") // a state machine answers a command with the declared type
+    static <O extends Outcome> CompletionStage<O> typed(
+            CompletionStage<? extends Outcome> outcome) {
+        return (CompletionStage<O>) outcome;
     }
 }

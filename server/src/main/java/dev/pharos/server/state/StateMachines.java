@@ -1,29 +1,64 @@
 package dev.pharos.server.state;
 
-import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessOutcome;
-import dev.pharos.core.access.AccessView;
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.command.Outcome;
+import dev.pharos.core.command.Subject;
 import dev.pharos.core.config.CommitStamp;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigOutcome;
+import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.model.Fault;
-import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.server.spi.CatchUpStatus;
 import dev.pharos.server.spi.CommitHandler;
 import dev.pharos.server.spi.Snapshottable;
 import dev.pharos.server.spi.Snapshottable.StateSnapshot;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The state machines of a node. Passes committed commands to the one that they belong to, and takes
  * and restores snapshots of all.
+ *
+ * @param level the highest feature level of all commands so far
  */
 public record StateMachines(
-        NamingStateMachine naming, ConfigStateMachine configs, AccessStateMachine access)
+        NamingStateMachine naming,
+        ConfigStateMachine configs,
+        List<SubjectMachine<?, ?>> subjects,
+        AtomicInteger level)
         implements CommitHandler, Snapshottable {
+    public StateMachines(
+            NamingStateMachine naming,
+            ConfigStateMachine configs,
+            List<SubjectMachine<?, ?>> subjects) {
+        this(naming, configs, subjects, new AtomicInteger(FeatureLevel.FIRST.number()));
+    }
+
+    /** Returns the same state machines with another one for configurations. */
+    public StateMachines with(ConfigStateMachine other) {
+        return new StateMachines(naming, other, subjects, level);
+    }
+
+    @SuppressWarnings("unchecked") // a machine has the types of its subject
+    public <C extends Command<?>, V> SubjectMachine<C, V> of(Subject<C, V> subject) {
+        return (SubjectMachine<C, V>) machineFor(subject.commands());
+    }
+
+    private SubjectMachine<?, ?> machineFor(Class<?> command) {
+        for (SubjectMachine<?, ?> one : subjects) {
+            if (one.subject().commands().isAssignableFrom(command)) {
+                return one;
+            }
+        }
+        throw new IllegalArgumentException("no subject has the " + command);
+    }
+
     /**
      * Turns notifications and log lines about changes on or off. They are off while the log is
      * replayed after a restart, because they were sent before it.
@@ -37,7 +72,7 @@ public record StateMachines(
     public void setCatchUpStatus(CatchUpStatus status) {
         configs.setCatchUpStatus(status);
         naming.setCatchUpStatus(status);
-        access.setCatchUpStatus(status);
+        subjects.forEach(one -> one.setCatchUpStatus(status));
     }
 
     /** Returns why the durable state here may be outdated; empty if it is not. */
@@ -46,18 +81,14 @@ public record StateMachines(
     }
 
     @Override
-    public CompletionStage<NamingOutcome> committed(PersistentCommand command) {
-        return naming.committed(command);
-    }
-
-    @Override
-    public CompletionStage<ConfigOutcome> committed(ConfigCommand command) {
-        return configs.committed(command);
-    }
-
-    @Override
-    public CompletionStage<AccessOutcome> committed(AccessCommand command) {
-        return access.committed(command);
+    public <O extends Outcome> CompletionStage<O> committed(Command<O> command) {
+        level.accumulateAndGet(command.declaration().level().number(), Math::max);
+        return CommitHandler.typed(
+                switch ((Command<?>) command) {
+                    case PersistentCommand persistent -> naming.committed(persistent);
+                    case ConfigCommand config -> configs.committed(config);
+                    default -> machineFor(command.getClass()).committed(command);
+                });
     }
 
     @Override
@@ -67,25 +98,38 @@ public record StateMachines(
 
     @Override
     public void batch(Runnable handingOver) {
-        configs.batch(() -> naming.batch(() -> access.batch(handingOver)));
+        Runnable all = handingOver;
+        for (SubjectMachine<?, ?> one : subjects) {
+            Runnable inner = all;
+            all = () -> one.batch(inner);
+        }
+        Runnable ofSubjects = all;
+        configs.batch(() -> naming.batch(ofSubjects));
     }
 
     @Override
     public CompletionStage<StateSnapshot> snapshot() {
-        CompletionStage<AccessView> accounts = access.snapshot();
-        return configs.snapshot()
-                .thenCombine(
-                        naming.snapshot(),
-                        (config, services) ->
-                                accounts.thenApply(
-                                        users -> new StateSnapshot(config, services, users)))
-                .thenCompose(Function.identity());
+        Map<Subject<?, ?>, Object> views = new ConcurrentHashMap<>();
+        CompletionStage<ConfigState.Snapshot> ofConfigs = configs.snapshot();
+        for (SubjectMachine<?, ?> one : subjects) {
+            CompletionStage<?> taken =
+                    one.snapshot().thenAccept(view -> views.put(one.subject(), view));
+            ofConfigs = ofConfigs.thenCombine(taken, (state, _) -> state);
+        }
+        return ofConfigs.thenCombine(
+                naming.snapshot(),
+                (state, services) -> new StateSnapshot(state, services, views, level.get()));
     }
 
     @Override
     public CompletionStage<Void> restore(StateSnapshot snapshot) {
-        return configs.restore(snapshot.configs())
-                .thenCombine(naming.restore(snapshot.services()), (_, _) -> null)
-                .thenCombine(access.restore(snapshot.access()), (_, _) -> null);
+        level.set(snapshot.level());
+        CompletionStage<Void> all =
+                configs.restore(snapshot.configs())
+                        .thenCombine(naming.restore(snapshot.services()), (_, _) -> null);
+        for (SubjectMachine<?, ?> one : subjects) {
+            all = all.thenCombine(one.restore(snapshot), (_, _) -> null);
+        }
+        return all;
     }
 }

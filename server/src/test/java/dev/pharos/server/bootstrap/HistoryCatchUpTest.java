@@ -28,7 +28,6 @@ import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
-import dev.pharos.server.state.AccessStateMachine;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
@@ -80,7 +79,7 @@ final class HistoryCatchUpTest {
                     new StateMachines(
                             new NamingStateMachine(runtime, standard, watching),
                             stateMachine,
-                            new AccessStateMachine(runtime, standard));
+                            List.of());
             Fault noLeader = new Fault.NoLeader("none", "wait");
             this.log =
                     RaftLog.start(

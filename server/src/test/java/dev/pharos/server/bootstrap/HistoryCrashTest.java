@@ -20,7 +20,6 @@ import dev.pharos.server.cluster.raft.storage.SegmentLogSettings;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
-import dev.pharos.server.state.AccessStateMachine;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
@@ -87,7 +86,7 @@ final class HistoryCrashTest {
                     new StateMachines(
                             new NamingStateMachine(runtime, standard, dispatcher),
                             stateMachine,
-                            new AccessStateMachine(runtime, standard));
+                            List.of());
             this.log =
                     RaftLog.start(
                             runtime,

@@ -14,6 +14,7 @@ import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.core.naming.ServiceDefinition;
 import dev.pharos.server.cluster.InMemoryCommandLog;
 import dev.pharos.server.cluster.InMemoryHistoryStore;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.ManualRuntime;
@@ -23,13 +24,14 @@ import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.MemberLevels;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.StateMemoryLimits;
-import dev.pharos.server.spi.UpgradeStatus;
-import dev.pharos.server.state.AccessStateMachine;
 import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
+import dev.pharos.server.state.SubjectMachine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +74,10 @@ final class ProcessMemoryBoundTest {
             new StateMachines(
                     naming,
                     configs,
-                    new AccessStateMachine(runtime, ComponentSettings.standard().state()));
+                    SubjectMachine.of(
+                            runtime,
+                            ComponentSettings.standard().state(),
+                            Subjects.STANDARD.all()));
     private final NodeServices inside =
             NodeServices.of(
                     runtime,
@@ -84,7 +89,7 @@ final class ProcessMemoryBoundTest {
                     stateMachines,
                     dispatcher,
                     new MemoryMonitor(findings, () -> others),
-                    UpgradeStatus.COMPLETE);
+                    new LevelGate(MemberLevels.ALONE, stateMachines));
 
     @Test
     void refusesConfigurationsAboveTheLimitUntilOthersAreRemoved() {

@@ -30,7 +30,6 @@ import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.StateMemoryLimits;
-import dev.pharos.server.state.AccessStateMachine;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
@@ -63,12 +62,7 @@ final class RetentionJobTest {
     private final NamingStateMachine naming =
             new NamingStateMachine(runtime, ComponentSettings.standard().state(), dispatcher);
     private final CommandLog log =
-            new InMemoryCommandLog(
-                    runtime,
-                    new StateMachines(
-                            naming,
-                            stateMachine,
-                            new AccessStateMachine(runtime, ComponentSettings.standard().state())));
+            new InMemoryCommandLog(runtime, new StateMachines(naming, stateMachine, List.of()));
     private final ConfigWriter configWriter =
             new ConfigWriter(
                     runtime,

@@ -1,11 +1,7 @@
 package dev.pharos.server.cluster;
 
-import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessOutcome;
-import dev.pharos.core.config.ConfigCommand;
-import dev.pharos.core.config.ConfigOutcome;
-import dev.pharos.core.naming.NamingOutcome;
-import dev.pharos.core.naming.PersistentCommand;
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.server.spi.CommandLog;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -18,17 +14,7 @@ import java.util.function.Supplier;
 public record DelayedBarrierLog(CommandLog log, Supplier<? extends CompletionStage<Void>> caughtUp)
         implements CommandLog {
     @Override
-    public CompletionStage<NamingOutcome> append(PersistentCommand command) {
-        return log.append(command);
-    }
-
-    @Override
-    public CompletionStage<ConfigOutcome> append(ConfigCommand command) {
-        return log.append(command);
-    }
-
-    @Override
-    public CompletionStage<AccessOutcome> append(AccessCommand command) {
+    public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
         return log.append(command);
     }
 

@@ -1,13 +1,9 @@
 package dev.pharos.server.cluster;
 
-import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessOutcome;
-import dev.pharos.core.config.ConfigCommand;
-import dev.pharos.core.config.ConfigOutcome;
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.core.naming.NamingOutcome;
-import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.CommitHandler;
 import dev.pharos.server.spi.NodeRuntime;
@@ -38,17 +34,7 @@ public final class InMemoryCommandLog implements CommandLog {
     }
 
     @Override
-    public CompletionStage<NamingOutcome> append(PersistentCommand command) {
-        return commit(() -> handler.committed(command));
-    }
-
-    @Override
-    public CompletionStage<ConfigOutcome> append(ConfigCommand command) {
-        return commit(() -> handler.committed(command));
-    }
-
-    @Override
-    public CompletionStage<AccessOutcome> append(AccessCommand command) {
+    public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
         return commit(() -> handler.committed(command));
     }
 

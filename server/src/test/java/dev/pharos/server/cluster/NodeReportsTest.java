@@ -96,15 +96,14 @@ final class NodeReportsTest {
     void readsReportsOfEarlierVersions() {
         StateMemoryLimits memory = new StateMemoryLimits(1, 2, 3);
         byte[] now = report(Optional.of(memory)).encode();
-        byte[] withoutGeneration = Arrays.copyOf(now, now.length - Integer.BYTES);
-        byte[] first =
-                Arrays.copyOf(withoutGeneration, withoutGeneration.length - 3 * Long.BYTES - 1);
+        byte[] withoutLevel = Arrays.copyOf(now, now.length - Integer.BYTES);
+        byte[] first = Arrays.copyOf(withoutLevel, withoutLevel.length - 3 * Long.BYTES - 1);
 
         assertThat(NodeReport.decode(now)).isEqualTo(report(Optional.of(memory)));
-        assertThat(NodeReport.decode(withoutGeneration).memory()).contains(memory);
-        assertThat(NodeReport.decode(withoutGeneration).generation()).isEqualTo(1);
+        assertThat(NodeReport.decode(withoutLevel).memory()).contains(memory);
+        assertThat(NodeReport.decode(withoutLevel).level()).isEqualTo(1);
         assertThat(NodeReport.decode(first).memory()).isEmpty();
-        assertThat(NodeReport.decode(first).generation()).isEqualTo(1);
+        assertThat(NodeReport.decode(first).level()).isEqualTo(1);
     }
 
     private NodeReports reports(Duration fresh) {

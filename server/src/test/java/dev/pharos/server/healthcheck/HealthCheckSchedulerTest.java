@@ -2,10 +2,8 @@ package dev.pharos.server.healthcheck;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessOutcome;
-import dev.pharos.core.config.ConfigCommand;
-import dev.pharos.core.config.ConfigOutcome;
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.HealthCheckState.IntervalBounds;
@@ -23,6 +21,7 @@ import dev.pharos.core.naming.PersistentCommand.UpdateCluster;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.push.ManualRuntime;
 import dev.pharos.server.spi.CommandLog;
+import dev.pharos.server.spi.CommitHandler;
 import dev.pharos.server.spi.EncodedValue;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -216,21 +215,12 @@ final class HealthCheckSchedulerTest {
         public void close() {}
 
         @Override
-        public CompletionStage<NamingOutcome> append(PersistentCommand command) {
+        public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
             if (command instanceof MarkHealth verdict) {
                 results.add(verdict);
             }
-            return CompletableFuture.completedStage(state.apply(command));
-        }
-
-        @Override
-        public CompletionStage<ConfigOutcome> append(ConfigCommand command) {
-            throw new IllegalStateException("health checks append no configuration commands");
-        }
-
-        @Override
-        public CompletionStage<AccessOutcome> append(AccessCommand command) {
-            throw new IllegalStateException("health checks append no commands of accounts");
+            NamingOutcome outcome = state.apply((PersistentCommand) command);
+            return CommitHandler.typed(CompletableFuture.completedStage(outcome));
         }
 
         @Override

@@ -9,6 +9,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.bootstrap.ComponentSettings;
 import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.NodeSnapshotSource;
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.cluster.raft.storage.BackupFile;
@@ -16,11 +17,11 @@ import dev.pharos.server.cluster.raft.storage.HistoryFiles;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.spi.BackupSource.Backup;
-import dev.pharos.server.state.AccessStateMachine;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
 import dev.pharos.server.state.StateSettings;
+import dev.pharos.server.state.SubjectMachine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +60,7 @@ final class BackupSourceContract {
                     new StateMachines(
                             new NamingStateMachine(runtime, standard, dispatcher),
                             configs,
-                            new AccessStateMachine(runtime, standard)),
+                            SubjectMachine.of(runtime, standard, Subjects.STANDARD.all())),
                     historyFiles);
         }
 

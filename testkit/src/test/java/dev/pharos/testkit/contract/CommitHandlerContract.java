@@ -17,7 +17,6 @@ import dev.pharos.server.bootstrap.ComponentSettings;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.spi.CommitHandler;
-import dev.pharos.server.state.AccessStateMachine;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
@@ -53,8 +52,7 @@ final class CommitHandlerContract {
     private final NamingStateMachine naming = new NamingStateMachine(runtime, settings, dispatcher);
     private final ConfigStateMachine configs =
             new ConfigStateMachine(runtime, settings, dispatcher, new HistoryMap());
-    private final CommitHandler handler =
-            new StateMachines(naming, configs, new AccessStateMachine(runtime, settings));
+    private final CommitHandler handler = new StateMachines(naming, configs, List.of());
 
     @AfterEach
     void close() {

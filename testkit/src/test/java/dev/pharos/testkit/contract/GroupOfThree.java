@@ -2,15 +2,14 @@ package dev.pharos.testkit.contract;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessOutcome;
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.RaftRole;
 import dev.pharos.core.naming.NamingOutcome;
-import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.server.bootstrap.SystemRuntime;
 import dev.pharos.server.cluster.NoLeaderReason;
 import dev.pharos.server.cluster.raft.RaftLog;
@@ -44,18 +43,12 @@ public final class GroupOfThree implements CommandLog {
     /** A state machine that accepts all commands and stores nothing. */
     static final class Quiet implements CommitHandler {
         @Override
-        public CompletionStage<NamingOutcome> committed(PersistentCommand command) {
-            return CompletableFuture.completedStage(NamingOutcome.DONE);
-        }
-
-        @Override
-        public CompletionStage<ConfigOutcome> committed(ConfigCommand command) {
-            return CompletableFuture.completedStage(new ConfigOutcome.Done(1));
-        }
-
-        @Override
-        public CompletionStage<AccessOutcome> committed(AccessCommand command) {
-            return CompletableFuture.completedStage(new AccessOutcome.Done());
+        public <O extends Outcome> CompletionStage<O> committed(Command<O> command) {
+            Outcome done =
+                    command instanceof ConfigCommand
+                            ? new ConfigOutcome.Done(1)
+                            : NamingOutcome.DONE;
+            return CommitHandler.typed(CompletableFuture.completedStage(done));
         }
     }
 
@@ -130,17 +123,7 @@ public final class GroupOfThree implements CommandLog {
     }
 
     @Override
-    public CompletionStage<NamingOutcome> append(PersistentCommand command) {
-        return nodes.getFirst().log.append(command);
-    }
-
-    @Override
-    public CompletionStage<ConfigOutcome> append(ConfigCommand command) {
-        return nodes.getFirst().log.append(command);
-    }
-
-    @Override
-    public CompletionStage<AccessOutcome> append(AccessCommand command) {
+    public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
         return nodes.getFirst().log.append(command);
     }
 

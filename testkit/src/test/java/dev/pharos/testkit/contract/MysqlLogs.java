@@ -1,12 +1,8 @@
 package dev.pharos.testkit.contract;
 
-import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessOutcome;
-import dev.pharos.core.config.ConfigCommand;
-import dev.pharos.core.config.ConfigOutcome;
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.ConfigState;
-import dev.pharos.core.naming.NamingOutcome;
-import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.server.bootstrap.storage.ChangeLogCodec;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.spi.CommandLog;
@@ -66,17 +62,7 @@ final class MysqlLogs {
     /** The log of a test ends with its server. */
     private record WithServer(CommandLog log, MariaDb server) implements CommandLog {
         @Override
-        public CompletionStage<NamingOutcome> append(PersistentCommand command) {
-            return log.append(command);
-        }
-
-        @Override
-        public CompletionStage<ConfigOutcome> append(ConfigCommand command) {
-            return log.append(command);
-        }
-
-        @Override
-        public CompletionStage<AccessOutcome> append(AccessCommand command) {
+        public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
             return log.append(command);
         }
 

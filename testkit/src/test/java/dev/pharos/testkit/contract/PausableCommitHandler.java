@@ -1,11 +1,10 @@
 package dev.pharos.testkit.contract;
 
-import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessOutcome;
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.naming.NamingOutcome;
-import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.server.spi.CommitHandler;
 import java.util.List;
 import java.util.Set;
@@ -39,27 +38,18 @@ final class PausableCommitHandler implements CommitHandler {
     }
 
     @Override
-    public CompletionStage<NamingOutcome> committed(PersistentCommand command) {
+    public <O extends Outcome> CompletionStage<O> committed(Command<O> command) {
         note(command);
-        return CompletableFuture.completedStage(NamingOutcome.DONE);
-    }
-
-    @Override
-    public CompletionStage<ConfigOutcome> committed(ConfigCommand command) {
-        note(command);
+        if (!(command instanceof ConfigCommand)) {
+            return CommitHandler.typed(CompletableFuture.completedStage(NamingOutcome.DONE));
+        }
         CompletableFuture<ConfigOutcome> reply = new CompletableFuture<>();
         if (holds) {
             held.add(reply);
         } else {
             reply.complete(new ConfigOutcome.Done(commands.size()));
         }
-        return reply;
-    }
-
-    @Override
-    public CompletionStage<AccessOutcome> committed(AccessCommand command) {
-        note(command);
-        return CompletableFuture.completedStage(new AccessOutcome.Done());
+        return CommitHandler.typed(reply);
     }
 
     private void note(Object command) {

@@ -54,7 +54,6 @@ import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.EncodedValue;
 import dev.pharos.server.spi.PushChannel;
 import dev.pharos.server.spi.StateMemoryLimits;
-import dev.pharos.server.state.AccessStateMachine;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
@@ -105,12 +104,7 @@ final class PushChannelFixture implements AutoCloseable {
                         dispatcher,
                         new HistoryMap());
         CommandLog log =
-                new DirectCommandLog(
-                        new StateMachines(
-                                naming,
-                                configStateMachine,
-                                new AccessStateMachine(
-                                        runtime, ComponentSettings.standard().state())));
+                new DirectCommandLog(new StateMachines(naming, configStateMachine, List.of()));
         NamingValidator validator = new NamingValidator(1024);
         NamingWriter writer =
                 new NamingWriter(

@@ -17,7 +17,6 @@ import dev.pharos.server.bootstrap.ComponentSettings;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.state.AccessStateMachine;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
@@ -44,9 +43,7 @@ record StateFixture(PushDispatcher dispatcher, StateMachines stateMachines) {
         return new StateFixture(
                 dispatcher,
                 new StateMachines(
-                        new NamingStateMachine(runtime, settings, dispatcher),
-                        configs,
-                        new AccessStateMachine(runtime, settings)));
+                        new NamingStateMachine(runtime, settings, dispatcher), configs, List.of()));
     }
 
     /**

@@ -22,7 +22,6 @@ import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.spi.CommitHandler;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.StageFailures;
-import dev.pharos.server.state.AccessStateMachine;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
@@ -64,9 +63,7 @@ final class StorageNode implements AutoCloseable {
         this.configs = new ConfigStateMachine(runtime, standard, dispatcher, new HistoryMap());
         CommitHandler handler =
                 new StateMachines(
-                        new NamingStateMachine(runtime, standard, dispatcher),
-                        configs,
-                        new AccessStateMachine(runtime, standard));
+                        new NamingStateMachine(runtime, standard, dispatcher), configs, List.of());
         this.log =
                 MysqlLog.start(
                         runtime,

@@ -5,6 +5,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.alipay.sofa.jraft.util.SPI;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -20,6 +21,7 @@ final class ArchitectureTest {
     // Every package name stands here once; ".." includes the packages below it.
     private static final String CORE = "dev.pharos.core..";
     private static final String ACCESS = "dev.pharos.core.access..";
+    private static final String COMMAND = "dev.pharos.core.command..";
     private static final String CONFIG = "dev.pharos.core.config..";
     private static final String MEMORY = "dev.pharos.core.memory..";
     private static final String MODEL = "dev.pharos.core.model..";
@@ -84,10 +86,11 @@ final class ArchitectureTest {
                 layer(MEMORY),
                 layer(MODEL),
                 layer(TEXT),
-                layer(CONFIG).mayUse(MEMORY, MODEL, TEXT),
-                layer(ACCESS).mayUse(CONFIG, MEMORY, MODEL),
-                layer(NAMING).mayUse(MEMORY, MODEL),
-                layer(REPLICATION).mayUse(MODEL, NAMING));
+                layer(COMMAND).mayUse(MODEL),
+                layer(CONFIG).mayUse(COMMAND, MEMORY, MODEL, TEXT),
+                layer(ACCESS).mayUse(COMMAND, CONFIG, MEMORY, MODEL),
+                layer(NAMING).mayUse(COMMAND, MEMORY, MODEL),
+                layer(REPLICATION).mayUse(COMMAND, MODEL, NAMING));
     }
 
     /** Adapters (API, cluster, storage, health checks, findings) do not use one another. */

@@ -23,7 +23,6 @@ import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.NamingWriter;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.StateMemoryLimits;
-import dev.pharos.server.state.AccessStateMachine;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
@@ -92,8 +91,7 @@ final class SimNode {
         folder.ephemeralSnapshot().ifPresent(stateMachine::restore);
         stateMachine.start();
         station.addListener((node, _) -> reachedNodes.add(node));
-        this.stateMachines =
-                new StateMachines(stateMachine, configs, new AccessStateMachine(runtime, settings));
+        this.stateMachines = new StateMachines(stateMachine, configs, List.of());
         takeSnapshots();
     }
 

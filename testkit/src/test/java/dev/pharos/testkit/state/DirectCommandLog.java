@@ -1,11 +1,7 @@
 package dev.pharos.testkit.state;
 
-import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessOutcome;
-import dev.pharos.core.config.ConfigCommand;
-import dev.pharos.core.config.ConfigOutcome;
-import dev.pharos.core.naming.NamingOutcome;
-import dev.pharos.core.naming.PersistentCommand;
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.CommitHandler;
 import java.util.concurrent.CompletionStage;
@@ -19,17 +15,7 @@ public final class DirectCommandLog implements CommandLog {
     }
 
     @Override
-    public synchronized CompletionStage<NamingOutcome> append(PersistentCommand command) {
-        return handler.committed(command);
-    }
-
-    @Override
-    public synchronized CompletionStage<ConfigOutcome> append(ConfigCommand command) {
-        return handler.committed(command);
-    }
-
-    @Override
-    public synchronized CompletionStage<AccessOutcome> append(AccessCommand command) {
+    public synchronized <O extends Outcome> CompletionStage<O> append(Command<O> command) {
         return handler.committed(command);
     }
 

@@ -21,10 +21,10 @@ import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.FormationControl;
+import dev.pharos.server.spi.MemberLevels;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.PeerLink;
 import dev.pharos.server.spi.StateMemoryLimits;
-import dev.pharos.server.spi.UpgradeStatus;
 import dev.pharos.server.tls.TlsPort;
 import dev.pharos.server.tls.TlsSettings;
 import java.io.IOException;
@@ -268,8 +268,8 @@ public final class ClusterRuntime implements AutoCloseable {
         return connections.hasFoundCluster();
     }
 
-    /** Returns whether all members can read the commands that this release has added. */
-    public UpgradeStatus upgrade() {
+    /** Returns the feature levels of the other members. */
+    public MemberLevels levels() {
         return membership;
     }
 

@@ -1,9 +1,9 @@
 package dev.pharos.server.bootstrap.storage;
 
+import dev.pharos.core.command.Command;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
-import dev.pharos.server.cluster.codec.LoggedCommand;
 import dev.pharos.server.cluster.codec.ProposalId;
 import dev.pharos.server.storage.mysql.CommandCodec;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import java.util.List;
 public final class ChangeLogCodec implements CommandCodec {
     @Override
     public byte[] encode(ConfigCommand command) {
-        byte[] one = CommandBatchCodec.encode(new LoggedCommand.OfConfig(command));
+        byte[] one = CommandBatchCodec.encode(command);
         ByteBuffer entry = CommandBatchCodec.entry(ProposalId.NONE, List.of(one));
         byte[] bytes = new byte[entry.remaining()];
         entry.get(bytes);
@@ -24,10 +24,8 @@ public final class ChangeLogCodec implements CommandCodec {
     @Override
     public ConfigCommand decode(byte[] bytes) throws IOException {
         try {
-            List<LoggedCommand> commands =
-                    CommandBatchCodec.batch(ByteBuffer.wrap(bytes)).commands();
-            if (commands.size() == 1
-                    && commands.getFirst() instanceof LoggedCommand.OfConfig(var command)) {
+            List<Command<?>> commands = CommandBatchCodec.batch(ByteBuffer.wrap(bytes)).commands();
+            if (commands.size() == 1 && commands.getFirst() instanceof ConfigCommand command) {
                 return command;
             }
             throw new IOException("one command for configurations expected, but found " + commands);

@@ -4,6 +4,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.bootstrap.cluster.CatchUp;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.folder.DataFolder;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.NodeSnapshotSource;
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.cluster.raft.RaftMemberSettings;
@@ -21,7 +22,10 @@ import java.util.Optional;
 
 /** Storage in the data folder: log, snapshots and history files. */
 public record DataFolderStorage(
-        RaftSettings settings, HistoryFiles historyStore, Optional<ClusterRuntime> cluster)
+        RaftSettings settings,
+        HistoryFiles historyStore,
+        Optional<ClusterRuntime> cluster,
+        Subjects subjects)
         implements DurableStorage {
     private static final SegmentLogSettings SEGMENTS = new SegmentLogSettings(16 << 20);
     private static final long HISTORY_FILE_BYTES = 16 << 20;
@@ -38,7 +42,10 @@ public record DataFolderStorage(
             throws IOException {
         Path folder = settings.member().history();
         return new DataFolderStorage(
-                settings, HistoryFiles.open(folder, HISTORY_FILE_BYTES), cluster);
+                settings,
+                HistoryFiles.open(folder, HISTORY_FILE_BYTES),
+                cluster,
+                Subjects.STANDARD);
     }
 
     @Override
@@ -48,13 +55,14 @@ public record DataFolderStorage(
         RaftLog.Dependencies dependencies =
                 new RaftLog.Dependencies(
                         state,
-                        Optional.of(new NodeSnapshotSource(state, historyStore)),
+                        Optional.of(new NodeSnapshotSource(state, historyStore, subjects)),
                         (folder, diskSpace) -> {
                             historyStore.setDiskSpaceListener(diskSpace);
                             return new SegmentLogStorage(folder, SEGMENTS, meter, diskSpace);
                         },
                         cluster.map(c -> new RaftLog.Cluster(c.link(), c::noLeader)),
-                        meter);
+                        meter,
+                        subjects);
         RaftLog log = RaftLog.start(runtime, settings, dependencies);
         if (cluster.isPresent()) {
             join(log, cluster.get(), hasData);

@@ -7,6 +7,7 @@ import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.DatabaseControl;
 import dev.pharos.server.spi.NacosAccounts;
 import dev.pharos.server.spi.RaftControl;
+import dev.pharos.server.state.LevelGate;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -49,5 +50,19 @@ public record DurableLog(
                 refusal,
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    /** Returns the same log behind a gate, whichever store takes the command. */
+    public DurableLog behind(LevelGate gate) {
+        return new DurableLog(
+                gate.guard(commands),
+                gate.guard(configs),
+                gate.guard(services),
+                backups,
+                raft,
+                status,
+                refusal,
+                accounts,
+                database);
     }
 }

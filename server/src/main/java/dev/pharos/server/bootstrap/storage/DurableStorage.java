@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.storage;
 
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.spi.ConfigHistoryStore;
 import dev.pharos.server.spi.NodeRuntime;
@@ -15,6 +16,11 @@ public interface DurableStorage {
 
     /** Returns the store of the configuration history. */
     ConfigHistoryStore historyStore();
+
+    /** Returns the subjects that the log and the snapshots can hold. */
+    default Subjects subjects() {
+        return Subjects.STANDARD;
+    }
 
     /**
      * Starts the log. Commands stored before are applied to {@code state} again before new ones.

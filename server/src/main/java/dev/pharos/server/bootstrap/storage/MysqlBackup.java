@@ -6,6 +6,7 @@ import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.NodeSnapshotSource;
 import dev.pharos.server.cluster.raft.storage.BackupFile;
 import dev.pharos.server.cluster.raft.storage.HistoryFiles;
@@ -31,7 +32,11 @@ import java.util.stream.Stream;
  * backups, so a node with any storage can be restored from them.
  */
 record MysqlBackup(
-        NodeRuntime runtime, CommandLog log, StateMachines state, MysqlHistoryStore historyStore)
+        NodeRuntime runtime,
+        CommandLog log,
+        StateMachines state,
+        MysqlHistoryStore historyStore,
+        Subjects subjects)
         implements BackupSource {
     private static final long HISTORY_FILE_BYTES = 16 << 20;
 
@@ -67,8 +72,10 @@ record MysqlBackup(
                     new StateSnapshot(
                             withHistory(snapshot.configs(), history),
                             snapshot.services(),
-                            snapshot.access());
-            List<String> names = NodeSnapshotSource.write(files, whole, history);
+                            snapshot.views(),
+                            snapshot.level());
+            List<String> names =
+                    new NodeSnapshotSource(state, history, subjects).write(files, whole);
             long revision = snapshot.configs().counters().revision();
             return new BackupFile(files, names, revision, runtime.millis(), temporary);
         }

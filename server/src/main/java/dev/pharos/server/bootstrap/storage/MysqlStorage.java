@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.storage;
 
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
@@ -103,6 +104,11 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
     }
 
     @Override
+    public Subjects subjects() {
+        return disk.subjects();
+    }
+
+    @Override
     public DurableLog start(NodeRuntime runtime, StateMachines state, LogMeter meter)
             throws IOException {
         MysqlLog configs = open(runtime, state); // reads the database during the steps below
@@ -112,7 +118,7 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
                         options.state(),
                         new PushDispatcher(runtime, options.push(), PushMeter.fresh()),
                         disk.historyStore());
-        StateMachines ofFolder = new StateMachines(state.naming(), configsOfFolder, state.access());
+        StateMachines ofFolder = state.with(configsOfFolder);
         ofFolder.announceChanges(false);
         NacosAccounts accounts = configs.accounts(new CommonAccountsFile(options.commonAccounts()));
         Optional<DurableLog> started = Optional.empty();
@@ -146,7 +152,7 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
                 all,
                 all.ofConfigs(),
                 services.commands(),
-                new MysqlBackup(runtime, all, state, historyStore),
+                new MysqlBackup(runtime, all, state, historyStore, subjects()),
                 services.raft(),
                 services.status(),
                 () -> configs.refusal().or(services.refusal()),

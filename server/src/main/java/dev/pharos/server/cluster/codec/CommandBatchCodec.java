@@ -1,5 +1,8 @@
 package dev.pharos.server.cluster.codec;
 
+import dev.pharos.core.command.Command;
+import dev.pharos.core.config.ConfigCommand;
+import dev.pharos.core.naming.PersistentCommand;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,28 +16,39 @@ import java.util.List;
  * all before it. The number of a type is never reused.
  */
 public final class CommandBatchCodec {
-    /**
-     * Number that rises with each release that adds types of commands. Nodes tell it to one
-     * another, and new types are used only when all members can read them. Generation 1 has no
-     * accounts.
-     */
-    public static final int GENERATION = 2;
-
     private static final int VERSION = 2;
     private static final int WITHOUT_PROPOSAL = 1;
 
     private CommandBatchCodec() {}
 
     /** Encodes one command as it stands in an entry. */
-    public static byte[] encode(LoggedCommand command) {
+    public static byte[] encode(Command<?> command, Subjects subjects) {
         ByteWriter out = new ByteWriter();
         switch (command) {
-            case LoggedCommand.OfConfig config -> ConfigCommandCodec.write(out, config.command());
-            case LoggedCommand.OfService service ->
-                    PersistentCommandCodec.write(out, service.command());
-            case LoggedCommand.OfAccess access -> AccessCommandCodec.write(out, access.command());
+            case ConfigCommand config -> ConfigCommandCodec.write(out, config);
+            case PersistentCommand persistent -> PersistentCommandCodec.write(out, persistent);
+            default ->
+                    write(
+                            out,
+                            subjects.find(one -> one.subject().commands().isInstance(command))
+                                    .orElseThrow(
+                                            () ->
+                                                    new IllegalArgumentException(
+                                                            "no subject has the "
+                                                                    + command.getClass())),
+                            command);
         }
         return out.toBytes();
+    }
+
+    /** Encodes a command of this release. */
+    public static byte[] encode(Command<?> command) {
+        return encode(command, Subjects.STANDARD);
+    }
+
+    private static <C extends Command<?>> void write(
+            ByteWriter out, SubjectCodec<C, ?> codec, Command<?> command) {
+        codec.write(out, codec.subject().commands().cast(command));
     }
 
     /** Builds an entry from encoded commands. */
@@ -55,21 +69,21 @@ public final class CommandBatchCodec {
      * @throws CodecException with what was found, what is expected, and the place
      */
     public static CommandBatch batch(ByteBuffer entry) {
-        return batch(new ByteReader(entry));
+        return batch(new ByteReader(entry), Subjects.STANDARD);
     }
 
     /** Decodes an entry, sharing equal strings with those decoded before. */
-    public static CommandBatch batch(ByteBuffer entry, StringPool strings) {
-        return batch(new ByteReader(entry, strings));
+    public static CommandBatch batch(ByteBuffer entry, StringPool strings, Subjects subjects) {
+        return batch(new ByteReader(entry, strings), subjects);
     }
 
-    private static CommandBatch batch(ByteReader in) {
+    private static CommandBatch batch(ByteReader in, Subjects subjects) {
         ProposalId proposal = proposal(in);
         int count = in.int32();
-        List<LoggedCommand> commands = new ArrayList<>();
+        List<Command<?>> commands = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             ByteReader one = in.enclosed();
-            commands.add(command(one));
+            commands.add(command(one, subjects));
             one.end();
         }
         in.end();
@@ -91,18 +105,21 @@ public final class CommandBatchCodec {
         };
     }
 
-    private static LoggedCommand command(ByteReader in) {
+    private static Command<?> command(ByteReader in, Subjects subjects) {
         int type = in.int8();
         if (ConfigCommandCodec.knows(type)) {
-            return new LoggedCommand.OfConfig(ConfigCommandCodec.read(type, in));
+            return ConfigCommandCodec.read(type, in);
         }
         if (PersistentCommandCodec.knows(type)) {
-            return new LoggedCommand.OfService(PersistentCommandCodec.read(type, in));
+            return PersistentCommandCodec.read(type, in);
         }
-        if (AccessCommandCodec.knows(type)) {
-            return new LoggedCommand.OfAccess(AccessCommandCodec.read(type, in));
-        }
-        throw in.broken(
-                "a command of the unknown type " + type + " (a newer Pharos has written it)");
+        return subjects.find(one -> one.hasType(type))
+                .orElseThrow(
+                        () ->
+                                in.broken(
+                                        "a command of the unknown type "
+                                                + type
+                                                + " (a newer Pharos has written it)"))
+                .read(type, in);
     }
 }

@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.codec;
 
-import dev.pharos.core.access.AccessView;
+import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.command.Subject;
 import dev.pharos.core.config.Capacity;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.ConfigView;
@@ -8,14 +9,17 @@ import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.NamespaceDefinition;
+import dev.pharos.core.model.Invariant;
 import dev.pharos.core.naming.NamingSetting;
 import dev.pharos.core.naming.NamingSettings;
 import dev.pharos.core.naming.NamingState;
+import dev.pharos.server.cluster.codec.SubjectCodec.Parts;
 import dev.pharos.server.spi.Snapshottable.StateSnapshot;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -32,82 +36,51 @@ public final class StateSnapshotCodec {
     private static final int CAPACITY = 5;
     private static final int SERVICE = 6;
     private static final int SETTING = 8;
-    private static final int ACCESS = 9; // from here on absent in snapshots of earlier releases
-    private static final int USER = 10;
-    private static final int PERMISSION = 11;
-    private static final int AUDIT = 12;
-    private static final Set<Integer> OF_ACCOUNTS = Set.of(ACCESS, USER, PERMISSION, AUDIT);
+    private static final int LEVEL = 13; // kinds 9 to 12 are the accounts'
 
     private StateSnapshotCodec() {}
 
+    static boolean knows(int kind) {
+        return (kind >= COUNTERS && kind <= SETTING) || kind == LEVEL;
+    }
+
+    /** Passes on all parts of a snapshot of this release. */
+    public static void write(StateSnapshot snapshot, Consumer<byte[]> to) {
+        write(snapshot, Subjects.STANDARD, to);
+    }
+
     /** Passes on all parts, in the order in which they must be read. */
-    public static void write(StateSnapshot snapshot, Consumer<byte[]> parts) {
+    public static void write(StateSnapshot snapshot, Subjects subjects, Consumer<byte[]> to) {
+        Invariant.check(
+                subjects.all().containsAll(snapshot.views().keySet()), "a codec for each subject");
+        Parts parts = new Parts(to);
         ConfigState.Snapshot configs = snapshot.configs();
-        parts.accept(part(COUNTERS, StateSnapshotCodec::counters, configs.counters()));
-        configs.views().forEach(view -> parts.accept(part(VIEW, StateSnapshotCodec::view, view)));
-        configs.history().forEach(row -> parts.accept(part(ROW, StateSnapshotCodec::row, row)));
+        parts.add(COUNTERS, StateSnapshotCodec::counters, configs.counters());
+        configs.views().forEach(one -> parts.add(VIEW, StateSnapshotCodec::view, one));
+        configs.history().forEach(one -> parts.add(ROW, StateSnapshotCodec::row, one));
         configs.namespaces()
-                .forEach(
-                        definition ->
-                                parts.accept(
-                                        part(
-                                                NAMESPACE,
-                                                StateSnapshotCodec::namespace,
-                                                definition)));
-        configs.capacities()
-                .forEach(
-                        (subject, capacity) -> {
-                            ByteWriter out = new ByteWriter();
-                            out.int8(CAPACITY);
-                            capacity(out, subject, capacity);
-                            parts.accept(out.toBytes());
-                        });
-        snapshot.services()
-                .services()
-                .forEach(
-                        service ->
-                                parts.accept(part(SERVICE, StateSnapshotCodec::service, service)));
-        snapshot.services()
-                .settings()
-                .set()
-                .forEach(
-                        (setting, value) -> {
-                            ByteWriter out = new ByteWriter();
-                            out.int8(SETTING);
-                            PersistentCommandCodec.setting(out, setting, value);
-                            parts.accept(out.toBytes());
-                        });
-        access(snapshot.access(), parts);
-    }
-
-    /** Writes nothing before the first change of accounts, so that earlier releases can read it. */
-    private static void access(AccessView access, Consumer<byte[]> parts) {
-        if (access.isEmpty()) {
-            return;
+                .forEach(one -> parts.add(NAMESPACE, StateSnapshotCodec::namespace, one));
+        for (var one : configs.capacities().entrySet()) {
+            parts.add(CAPACITY, StateSnapshotCodec::capacity, one);
         }
-        parts.accept(part(ACCESS, AccessFields::counters, access));
-        access.users().values().forEach(one -> parts.accept(part(USER, AccessFields::user, one)));
-        access.permissions()
-                .values()
-                .forEach(
-                        one -> parts.accept(part(PERMISSION, AccessCommandCodec::permission, one)));
-        access.audit().values().forEach(one -> parts.accept(part(AUDIT, AccessFields::entry, one)));
+        NamingState.Snapshot naming = snapshot.services();
+        naming.services().forEach(one -> parts.add(SERVICE, StateSnapshotCodec::service, one));
+        for (var one : naming.settings().set().entrySet()) {
+            parts.add(
+                    SETTING,
+                    (out, value) -> PersistentCommandCodec.setting(out, one.getKey(), value),
+                    one.getValue());
+        }
+        subjects.codecs().forEach(codec -> write(snapshot, codec, parts));
+        if (snapshot.level() > FeatureLevel.ACCOUNTS.number()) {
+            parts.add(LEVEL, ByteWriter::int32, snapshot.level());
+        }
     }
 
-    /** Returns whether a part belongs to the accounts or their audit. */
-    public static boolean isOfAccounts(ByteBuffer part) {
-        return OF_ACCOUNTS.contains((int) part.get(part.position()));
-    }
-
-    private interface Fields<T> {
-        void write(ByteWriter out, T value);
-    }
-
-    private static <T> byte[] part(int kind, Fields<T> fields, T value) {
-        ByteWriter out = new ByteWriter();
-        out.int8(kind);
-        fields.write(out, value);
-        return out.toBytes();
+    private static <V> void write(StateSnapshot snapshot, SubjectCodec<?, V> codec, Parts parts) {
+        if (snapshot.views().containsKey(codec.subject())) {
+            codec.writeParts(snapshot.of(codec.subject()), parts);
+        }
     }
 
     /** Builds a snapshot from its parts. */
@@ -120,7 +93,18 @@ public final class StateSnapshotCodec {
         private final TreeMap<Capacity.Subject, Capacity> capacities = new TreeMap<>();
         private final List<NamingState.Snapshot.DurableService> services = new ArrayList<>();
         private final TreeMap<NamingSetting, String> settings = new TreeMap<>();
-        private AccessView access = AccessView.EMPTY;
+        private final Subjects subjects;
+        private final Map<Subject<?, ?>, Object> subjectViews = new HashMap<>();
+        private int level;
+
+        /** Creates a builder for the subjects of this release. */
+        public SnapshotBuilder() {
+            this(Subjects.STANDARD);
+        }
+
+        public SnapshotBuilder(Subjects subjects) {
+            this.subjects = subjects;
+        }
 
         /**
          * Adds a part.
@@ -138,27 +122,37 @@ public final class StateSnapshotCodec {
                 case VIEW -> views.add(view(in));
                 case ROW -> history.add(row(in));
                 case NAMESPACE -> namespaces.add(profile(in));
-                case CAPACITY -> capacities.put(subject(in), capacity(in));
+                case CAPACITY -> capacities.put(ConfigCommandCodec.subject(in), capacity(in));
                 case SERVICE -> services.add(service(in));
                 case SETTING -> settings.put(PersistentCommandCodec.setting(in), in.text());
-                case ACCESS -> access = AccessFields.counters(in);
-                case USER -> access = access.with(AccessFields.user(in));
-                case PERMISSION -> access = access.with(AccessCommandCodec.permission(in));
-                case AUDIT -> access = access.with(AccessFields.entry(in));
-                default ->
-                        throw in.broken(
-                                "a part of the unknown kind "
-                                        + kind
-                                        + " (a newer Pharos has written it)");
+                case LEVEL -> level = in.int32();
+                default -> add(codecOf(kind, in), kind, in);
             }
             in.end();
+        }
+
+        private SubjectCodec<?, ?> codecOf(int kind, ByteReader in) {
+            return subjects.find(one -> one.hasKind(kind))
+                    .orElseThrow(
+                            () ->
+                                    in.broken(
+                                            "a part of the unknown kind "
+                                                    + kind
+                                                    + " (a newer Pharos has written it)"));
+        }
+
+        @SuppressWarnings("unchecked") // each view is stored under its subject
+        private <V> void add(SubjectCodec<?, V> codec, int kind, ByteReader in) {
+            V view = (V) subjectViews.computeIfAbsent(codec.subject(), Subject::empty);
+            subjectViews.put(codec.subject(), codec.readPart(view, kind, in));
         }
 
         public StateSnapshot snapshot() {
             return new StateSnapshot(
                     new ConfigState.Snapshot(counters, views, history, namespaces, capacities),
                     new NamingState.Snapshot(services, new NamingSettings(settings)),
-                    access);
+                    subjectViews,
+                    level);
         }
     }
 
@@ -278,16 +272,13 @@ public final class StateSnapshotCodec {
                 ConfigCommandCodec.namespace(in), in.text(), in.text(), in.int64(), in.int64());
     }
 
-    private static void capacity(ByteWriter out, Capacity.Subject subject, Capacity capacity) {
-        ConfigCommandCodec.subject(out, subject);
+    private static void capacity(ByteWriter out, Map.Entry<Capacity.Subject, Capacity> one) {
+        Capacity capacity = one.getValue();
+        ConfigCommandCodec.subject(out, one.getKey());
         out.int32(capacity.quota());
         out.int32(capacity.contentMax());
         out.int32(capacity.aggregatesMax());
         out.int32(capacity.aggregateMax());
-    }
-
-    private static Capacity.Subject subject(ByteReader in) {
-        return ConfigCommandCodec.subject(in);
     }
 
     private static Capacity capacity(ByteReader in) {

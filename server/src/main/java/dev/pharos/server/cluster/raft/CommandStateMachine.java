@@ -13,11 +13,13 @@ import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.CommandBatch;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
-import dev.pharos.server.cluster.codec.LoggedCommand;
 import dev.pharos.server.cluster.codec.StringPool;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.storage.DurableSnapshotWriter;
 import dev.pharos.server.spi.CommitHandler;
 import java.io.IOException;
@@ -45,6 +47,7 @@ final class CommandStateMachine extends StateMachineAdapter {
     private static final int GROUP_MAX = CommitHandler.APPLYING_MAX / 4;
 
     private final CommitHandler handler;
+    private final Subjects subjects;
     private final ApplyBacklog backlog;
     private final SnapshotScheduler snapshots;
     private final AppliedIndexFile appliedIndex;
@@ -64,12 +67,13 @@ final class CommandStateMachine extends StateMachineAdapter {
             ApplyBacklog backlog, SnapshotScheduler snapshots, AppliedIndexFile appliedIndex) {}
 
     CommandStateMachine(
-            CommitHandler handler,
+            RaftLog.Dependencies dependencies,
             Progress progress,
             LeaderTracker leaderTracker,
             ProposalQueue proposals,
             RaftLog log) {
-        this.handler = handler;
+        this.handler = dependencies.handler();
+        this.subjects = dependencies.subjects();
         this.backlog = progress.backlog();
         this.snapshots = progress.snapshots();
         this.appliedIndex = progress.appliedIndex();
@@ -128,7 +132,7 @@ final class CommandStateMachine extends StateMachineAdapter {
 
     /** {@code done} is present if this node was the leader that took the entry. */
     private void apply(long index, ByteBuffer bytes, @Nullable Closure done) {
-        CommandBatch batch = CommandBatchCodec.batch(bytes, strings);
+        CommandBatch batch = CommandBatchCodec.batch(bytes, strings, subjects);
         Optional<ProposalBatch> own = proposals.arrived(batch.proposal());
         appliedIndex.recordIndex(index);
         for (int from = 0; from < batch.commands().size(); from += GROUP_MAX) {
@@ -144,23 +148,14 @@ final class CommandStateMachine extends StateMachineAdapter {
         snapshots.countEntry(index, bytes.remaining());
     }
 
-    private void apply(
-            List<LoggedCommand> commands, int first, int end, Optional<ProposalBatch> own) {
+    private void apply(List<Command<?>> commands, int first, int end, Optional<ProposalBatch> own) {
         for (int i = first; i < end; i++) {
-            CompletionStage<?> application = apply(commands.get(i));
+            CompletionStage<? extends Outcome> application = handler.committed(commands.get(i));
             follow(application);
             if (own.isPresent()) {
                 own.get().proposalAt(i).follow(application);
             }
         }
-    }
-
-    private CompletionStage<?> apply(LoggedCommand command) {
-        return switch (command) {
-            case LoggedCommand.OfConfig config -> handler.committed(config.command());
-            case LoggedCommand.OfService service -> handler.committed(service.command());
-            case LoggedCommand.OfAccess access -> handler.committed(access.command());
-        };
     }
 
     private void follow(CompletionStage<?> application) {

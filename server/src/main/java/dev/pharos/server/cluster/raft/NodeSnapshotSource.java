@@ -4,6 +4,7 @@ import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.server.cluster.codec.StateSnapshotCodec;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.storage.HistoryFiles;
 import dev.pharos.server.cluster.raft.storage.StateSnapshotFile;
 import dev.pharos.server.spi.Snapshottable;
@@ -22,9 +23,14 @@ import java.util.function.Consumer;
  * Durable state of this node as the files of a snapshot: the state in memory, and links to the
  * history files.
  */
-public record NodeSnapshotSource(Snapshottable state, HistoryFiles history)
+public record NodeSnapshotSource(Snapshottable state, HistoryFiles history, Subjects subjects)
         implements SnapshotSource {
     private static final String FILE = StateSnapshotFile.NAME;
+
+    /** Creates the source for the subjects of this release. */
+    public NodeSnapshotSource(Snapshottable state, HistoryFiles history) {
+        this(state, history, Subjects.STANDARD);
+    }
 
     @Override
     public CompletionStage<FrozenState> take() {
@@ -44,22 +50,17 @@ public record NodeSnapshotSource(Snapshottable state, HistoryFiles history)
         }
     }
 
-    private static FrozenState files(StateSnapshot snapshot, HistoryFiles.Sealed past) {
+    private FrozenState files(StateSnapshot snapshot, HistoryFiles.Sealed past) {
         return folder -> {
             List<String> names = new ArrayList<>(past.linkInto(folder));
-            new StateSnapshotFile(folder.resolve(FILE)).write(snapshot);
+            new StateSnapshotFile(folder.resolve(FILE), subjects).write(snapshot);
             names.add(FILE);
             return names;
         };
     }
 
-    /**
-     * Writes the files of a snapshot into an empty folder, and returns their names.
-     *
-     * @param history has the bodies of all history rows in the state
-     */
-    public static List<String> write(Path folder, StateSnapshot snapshot, HistoryFiles history)
-            throws IOException {
+    /** Writes the files of a snapshot whose bodies are in this history, and returns their names. */
+    public List<String> write(Path folder, StateSnapshot snapshot) throws IOException {
         return files(snapshot, history.seal()).write(folder);
     }
 
@@ -119,7 +120,7 @@ public record NodeSnapshotSource(Snapshottable state, HistoryFiles history)
 
     @Override
     public void restore(Path folder) throws IOException {
-        StateSnapshot snapshot = new StateSnapshotFile(folder.resolve(FILE)).read();
+        StateSnapshot snapshot = new StateSnapshotFile(folder.resolve(FILE), subjects).read();
         history.adopt(folder, snapshot.configs().history());
         state.restore(snapshot).toCompletableFuture().join();
     }

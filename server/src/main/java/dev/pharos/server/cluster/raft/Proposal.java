@@ -1,27 +1,25 @@
 package dev.pharos.server.cluster.raft;
 
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
-import dev.pharos.server.cluster.codec.LoggedCommand;
+import dev.pharos.server.cluster.codec.Subjects;
+import dev.pharos.server.spi.CommitHandler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Command that a caller on this node wants committed, and the reply for that caller. */
-public final class Proposal<T> {
+public final class Proposal<T extends Outcome> {
     private final byte[] command;
-    private final Class<T> type;
+
     private final CompletableFuture<T> reply = new CompletableFuture<>();
     private volatile long sinceMillis;
 
-    /**
-     * Encodes the command on the caller's thread.
-     *
-     * @param type class of the command's outcome
-     */
-    public Proposal(LoggedCommand command, Class<T> type) {
-        this.command = CommandBatchCodec.encode(command);
-        this.type = type;
+    /** Encodes the command on the caller's thread. */
+    public Proposal(Command<T> command, Subjects subjects) {
+        this.command = CommandBatchCodec.encode(command, subjects);
     }
 
     byte[] command() {
@@ -46,15 +44,16 @@ public final class Proposal<T> {
     }
 
     /** Completes the reply with the result of applying the command, which is committed. */
-    public void follow(CompletionStage<?> application) {
+    public void follow(CompletionStage<? extends Outcome> application) {
         var _ =
-                application.whenComplete(
-                        (outcome, failure) -> {
-                            if (failure == null) {
-                                reply.complete(type.cast(outcome));
-                            } else {
-                                reply.completeExceptionally(failure);
-                            }
-                        });
+                CommitHandler.<T>typed(application)
+                        .whenComplete(
+                                (outcome, failure) -> {
+                                    if (failure == null) {
+                                        reply.complete(outcome);
+                                    } else {
+                                        reply.completeExceptionally(failure);
+                                    }
+                                });
     }
 }

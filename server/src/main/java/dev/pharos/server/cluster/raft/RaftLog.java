@@ -1,19 +1,15 @@
 package dev.pharos.server.cluster.raft;
 
 import com.alipay.sofa.jraft.storage.LogStorage;
-import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessOutcome;
-import dev.pharos.core.config.ConfigCommand;
-import dev.pharos.core.config.ConfigOutcome;
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.RaftRole;
-import dev.pharos.core.naming.NamingOutcome;
-import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.server.cluster.ConsensusGroup;
 import dev.pharos.server.cluster.NoLeaderReason;
-import dev.pharos.server.cluster.codec.LoggedCommand;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.DiskSpaceGuard.WatchedFolder;
 import dev.pharos.server.cluster.raft.storage.BackupFile;
 import dev.pharos.server.cluster.raft.storage.DiskSpaceListener;
@@ -66,6 +62,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
 
     private final NodeRuntime runtime;
     private final RaftSettings settings;
+    private final Subjects subjects;
     private final Executor loop;
     private final ApplyBacklog backlog = new ApplyBacklog();
     private final WriteAvailability availability = new WriteAvailability();
@@ -96,7 +93,18 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
             Optional<SnapshotSource> snapshotSource,
             BiFunction<Path, DiskSpaceListener, LogStorage> storage,
             Optional<Cluster> cluster,
-            LogMeter meter) {}
+            LogMeter meter,
+            Subjects subjects) {
+        /** Components of a log with the subjects of this release. */
+        public Dependencies(
+                CommitHandler handler,
+                Optional<SnapshotSource> snapshotSource,
+                BiFunction<Path, DiskSpaceListener, LogStorage> storage,
+                Optional<Cluster> cluster,
+                LogMeter meter) {
+            this(handler, snapshotSource, storage, cluster, meter, Subjects.STANDARD);
+        }
+    }
 
     /**
      * Access to the other nodes.
@@ -113,6 +121,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
             throws IOException {
         this.runtime = runtime;
         this.settings = settings;
+        this.subjects = dependencies.subjects();
         this.loop = runtime.loop("log");
         this.self = new NodeId(settings.member().self());
         this.leaderTracker = new LeaderTracker(runtime, self, dependencies.cluster());
@@ -147,8 +156,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         this.appliedIndex = new AppliedIndexFile(folder);
         var progress = new CommandStateMachine.Progress(backlog, snapshots, appliedIndex);
         var stateMachine =
-                new CommandStateMachine(
-                        dependencies.handler(), progress, leaderTracker, proposals, this);
+                new CommandStateMachine(dependencies, progress, leaderTracker, proposals, this);
         this.memberDependencies =
                 new RaftMember.Dependencies(
                         stateMachine,
@@ -295,22 +303,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     @Override
-    public CompletionStage<NamingOutcome> append(PersistentCommand command) {
-        return append(new LoggedCommand.OfService(command), NamingOutcome.class);
-    }
-
-    @Override
-    public CompletionStage<ConfigOutcome> append(ConfigCommand command) {
-        return append(new LoggedCommand.OfConfig(command), ConfigOutcome.class);
-    }
-
-    @Override
-    public CompletionStage<AccessOutcome> append(AccessCommand command) {
-        return append(new LoggedCommand.OfAccess(command), AccessOutcome.class);
-    }
-
-    private <T> CompletionStage<T> append(LoggedCommand command, Class<T> type) {
-        Proposal<T> proposal = new Proposal<>(command, type);
+    public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
+        Proposal<O> proposal = new Proposal<>(command, subjects);
         diskGuard.checkSpace();
         proposals.add(proposal);
         return proposal.reply();

@@ -1,17 +1,19 @@
 package dev.pharos.server.service.account;
 
 import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessOutcome;
+import dev.pharos.core.access.AccessView;
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.model.Fault;
+import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.AuditTrail;
+import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.DecisionLog;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.UpgradeStatus;
-import dev.pharos.server.state.AccessStateMachine;
+import dev.pharos.server.state.LevelGate;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -20,40 +22,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Appends changes of accounts to the log, as soon as all members can read them.
+ * Appends changes of accounts and entries of the audit trail to the log.
  *
- * <p>Fails: every stage with {@code FaultException}. Thread: any; never blocks.
+ * <p>Fails: as {@link CommandWriter}. Thread: any; never blocks.
  */
 public final class AccessWriter implements AuditTrail {
     private static final Logger LOG = LoggerFactory.getLogger(AccessWriter.class);
 
     private final NodeRuntime runtime;
-    private final CommandLog log;
-    private final AccessStateMachine stateMachine;
-    private final UpgradeStatus upgrade;
-    private final DecisionLog decisions = new DecisionLog("config");
+    private final CommandWriter commands;
+    private final LevelGate gate;
 
     public AccessWriter(
-            NodeRuntime runtime,
-            CommandLog log,
-            AccessStateMachine stateMachine,
-            UpgradeStatus upgrade) {
+            NodeRuntime runtime, CommandLog log, Supplier<AccessView> accounts, LevelGate gate) {
         this.runtime = runtime;
-        this.log = log;
-        this.stateMachine = stateMachine;
-        this.upgrade = upgrade;
+        this.commands =
+                new CommandWriter(log, new AccessControl(accounts), new DecisionLog("config"));
+        this.gate = gate;
     }
 
     /** Returns why there can be no accounts yet; empty if there can. */
     public Optional<Fault> refusal() {
-        return stateMachine.view().isEmpty()
-                ? upgrade.pendingReason()
-                        .map(
-                                reason ->
-                                        new Fault.Unavailable(
-                                                "no accounts yet: " + reason,
-                                                "upgrade and start all nodes of the cluster"))
-                : Optional.empty();
+        return gate.refusal(FeatureLevel.ACCOUNTS);
     }
 
     /**
@@ -61,48 +51,29 @@ public final class AccessWriter implements AuditTrail {
      * stays as it was there, and nobody has to log in.
      */
     public boolean isUpgrading() {
-        return stateMachine.view().isEmpty() && upgrade.hasOlderMember();
+        return gate.awaitsUpgrade(FeatureLevel.ACCOUNTS);
     }
 
     CompletionStage<Void> append(Caller caller, AccessCommand command) {
-        return decisions.logOutcome(caller, command::change, append(command));
-    }
-
-    private CompletionStage<Void> append(AccessCommand command) {
-        Optional<Fault> refusal = refusal();
-        return refusal.isPresent()
-                ? OutcomeStages.refused(refusal.get())
-                : log.append(command).thenCompose(AccessWriter::result);
-    }
-
-    private static CompletionStage<Void> result(AccessOutcome outcome) {
-        return switch (outcome) {
-            case AccessOutcome.Done _ -> CompletableFuture.completedStage(null);
-            case AccessOutcome.Refused refused -> OutcomeStages.refused(refused.fault());
-        };
+        return commands.append(caller, command).thenAccept(_ -> {});
     }
 
     /** Writes nothing while an upgrade is not complete; the log file has all changes anyway. */
     @Override
-    public CompletionStage<Void> record(
-            Caller caller, Supplier<String> change, CompletionStage<Void> outcome) {
-        return outcome.thenCompose(
-                _ ->
-                        refusal().isPresent()
-                                ? CompletableFuture.completedStage(null)
-                                : append(
-                                                new AccessCommand.RecordChange(
-                                                        change.get(),
-                                                        author(caller),
-                                                        runtime.millis()))
-                                        .exceptionally(
-                                                failure -> {
-                                                    LOG.warn(
-                                                            "not in the audit trail: {} reason={}",
-                                                            change.get(),
-                                                            failure.toString());
-                                                    return null;
-                                                }));
+    public CompletionStage<Void> record(Caller caller, String change) {
+        if (refusal().isPresent()) {
+            return CompletableFuture.completedStage(null);
+        }
+        AccessCommand entry = new AccessCommand.RecordChange(change, author(caller), millis());
+        return OutcomeStages.of(commands.log().append(entry))
+                .exceptionally(
+                        failure -> {
+                            LOG.warn(
+                                    "not in the audit trail: {} reason={}",
+                                    change,
+                                    failure.toString());
+                            return null;
+                        });
     }
 
     long millis() {

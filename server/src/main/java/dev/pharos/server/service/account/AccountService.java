@@ -18,7 +18,7 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.Caller;
-import dev.pharos.server.state.AccessStateMachine;
+import dev.pharos.server.state.SubjectMachine;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +45,7 @@ public final class AccountService {
     private static final String ALPHABET =
             "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
 
-    private final AccessStateMachine accounts;
+    private final SubjectMachine<?, AccessView> accounts;
     private final AccessWriter writer;
     private final AccessControl access;
     private final LoginService logins;
@@ -55,7 +55,7 @@ public final class AccountService {
     public record Membership(String role, String user) {}
 
     public AccountService(
-            AccessStateMachine accounts,
+            SubjectMachine<?, AccessView> accounts,
             AccessWriter writer,
             AccessControl access,
             LoginService logins) {

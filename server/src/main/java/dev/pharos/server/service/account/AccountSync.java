@@ -14,7 +14,7 @@ import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NacosAccounts;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
-import dev.pharos.server.state.AccessStateMachine;
+import dev.pharos.server.state.SubjectMachine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,7 +80,7 @@ public final class AccountSync {
      * @param barrier completes once this node has applied all that was committed before
      */
     public record Cluster(
-            AccessStateMachine accounts,
+            SubjectMachine<?, AccessView> accounts,
             AccessWriter writer,
             LoginService logins,
             Supplier<CompletionStage<Void>> barrier) {}

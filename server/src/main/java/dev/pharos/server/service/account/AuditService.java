@@ -1,13 +1,14 @@
 package dev.pharos.server.service.account;
 
+import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.AuditEntry;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.spi.Caller;
-import dev.pharos.server.state.AccessStateMachine;
 import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.SubjectMachine;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +30,7 @@ public final class AuditService {
                     .thenComparingInt(one -> one.id().length())
                     .thenComparing(Change::id);
 
-    private final AccessStateMachine accounts;
+    private final SubjectMachine<?, AccessView> accounts;
     private final ConfigStateMachine configs;
     private final AccessControl access;
 
@@ -58,7 +59,9 @@ public final class AuditService {
     }
 
     public AuditService(
-            AccessStateMachine accounts, ConfigStateMachine configs, AccessControl access) {
+            SubjectMachine<?, AccessView> accounts,
+            ConfigStateMachine configs,
+            AccessControl access) {
         this.accounts = accounts;
         this.configs = configs;
         this.access = access;

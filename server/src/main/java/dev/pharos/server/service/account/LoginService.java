@@ -16,7 +16,7 @@ import dev.pharos.server.auth.TokenSigner.Claims;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.state.AccessStateMachine;
+import dev.pharos.server.state.SubjectMachine;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
@@ -56,7 +56,7 @@ public final class LoginService {
             "$2a$10$7EqJtq98hPqEX7fNZaFWoOhi4BxNNUFnDZ.8hcqTeLMbUJ3OZgXSm";
 
     private final NodeRuntime runtime;
-    private final AccessStateMachine accounts;
+    private final SubjectMachine<?, AccessView> accounts;
     private final AccessWriter writer;
     private final Settings settings;
     private final PasswordHasher hasher = new PasswordHasher();
@@ -88,7 +88,7 @@ public final class LoginService {
 
     public LoginService(
             NodeRuntime runtime,
-            AccessStateMachine accounts,
+            SubjectMachine<?, AccessView> accounts,
             AccessWriter writer,
             Settings settings) {
         this.runtime = runtime;

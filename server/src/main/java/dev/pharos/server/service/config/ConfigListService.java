@@ -1,10 +1,10 @@
 package dev.pharos.server.service.config;
 
-import dev.pharos.core.access.Resource;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Resource;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.state.ConfigStateMachine;

@@ -1,7 +1,6 @@
 package dev.pharos.server.service.config;
 
 import dev.pharos.core.access.Action;
-import dev.pharos.core.access.Resource;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.config.ConfigCommand.Publish;
 import dev.pharos.core.config.ConfigCommand.PurgeHistory;
@@ -18,6 +17,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Resource;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.service.Page;

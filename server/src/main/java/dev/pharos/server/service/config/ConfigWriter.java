@@ -17,7 +17,7 @@ import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.AccessControl;
-import dev.pharos.server.service.CommandFormatter;
+import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.DecisionLog;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.service.memory.MemoryBudget;
@@ -31,7 +31,6 @@ import dev.pharos.server.state.ConfigStateMachine;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 
 /**
  * Appends changes of configurations and namespaces to the replicated log, after checking that there
@@ -50,9 +49,8 @@ public final class ConfigWriter {
     private final Limits limits;
     private final MemoryMonitor memory;
     private final MemoryBudget budget;
-    private final AccessControl access;
+    private final CommandWriter commands;
     private final AtomicBoolean trimming = new AtomicBoolean();
-    private final DecisionLog decisions = new DecisionLog("config");
 
     /**
      * Memory limits. Unit: bytes.
@@ -71,7 +69,7 @@ public final class ConfigWriter {
             Limits limits,
             MemoryMonitor memory,
             AccessControl access) {
-        this.access = access;
+        this.commands = new CommandWriter(log, access, new DecisionLog("config"));
         this.runtime = runtime;
         this.log = log;
         this.stateMachine = stateMachine;
@@ -90,25 +88,12 @@ public final class ConfigWriter {
 
     /** Returns the rights of callers, for the use cases that write here. */
     AccessControl access() {
-        return access;
+        return commands.access();
     }
 
-    /** As {@link #append(ConfigCommand)}, and logs the caller with the outcome. */
+    /** As {@link #append(ConfigCommand)}, with the right, log line and audit of the command. */
     CompletionStage<Void> append(Caller caller, ConfigCommand command) {
-        Supplier<String> description = () -> CommandFormatter.format(command);
-        return switch (command) {
-            // Every node logs these with their author when it applies them.
-            case Publish _, Remove _, RemoveGray _ ->
-                    decisions.logRefusal(caller, description, append(command));
-            case PurgeHistory _, TrimHistory _ ->
-                    decisions.logOutcome(caller, description, append(command));
-            case LimitCapacity _, CreateNamespace _, UpdateNamespace _, RemoveNamespace _ ->
-                    access.audit()
-                            .record(
-                                    caller,
-                                    description,
-                                    decisions.logOutcome(caller, description, append(command)));
-        };
+        return commands.append(caller, command, () -> append(command));
     }
 
     /**
@@ -119,12 +104,12 @@ public final class ConfigWriter {
         return budget.admit(
                 command.bytes(),
                 () -> replacedBytes(command),
-                () -> OutcomeStages.ofConfig(log.append(command)).whenComplete((_, _) -> trim()));
+                () -> OutcomeStages.of(log.append(command)).whenComplete((_, _) -> trim()));
     }
 
     /** Logs that a requested command is postponed, with the reason. */
     void logPostponed(Caller caller, ConfigCommand command, String reason) {
-        decisions.logPostponed(caller, CommandFormatter.format(command), reason);
+        commands.decisions().logPostponed(caller, command.declaration().line().get(), reason);
     }
 
     /**

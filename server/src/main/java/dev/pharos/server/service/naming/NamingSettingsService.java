@@ -4,7 +4,6 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.naming.NamingSetting;
 import dev.pharos.core.naming.NamingSettings;
 import dev.pharos.core.naming.PersistentCommand.ChangeSetting;
-import dev.pharos.server.service.CommandFormatter;
 import dev.pharos.server.service.DecisionLog;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.Caller;
@@ -66,9 +65,7 @@ public final class NamingSettingsService {
                 read ->
                         decisions.logOutcome(
                                 caller,
-                                () ->
-                                        CommandFormatter.format(namingSetting, read)
-                                                + " on this node only",
+                                () -> namingSetting.line(read) + " on this node only",
                                 stateMachine.setLocally(namingSetting, read)));
     }
 

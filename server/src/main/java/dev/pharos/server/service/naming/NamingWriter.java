@@ -9,7 +9,7 @@ import dev.pharos.core.naming.EphemeralCommand.Register;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.core.naming.PersistentCommand.Persist;
 import dev.pharos.server.service.AccessControl;
-import dev.pharos.server.service.CommandFormatter;
+import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.DecisionLog;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.service.memory.MemoryBudget;
@@ -42,7 +42,7 @@ public final class NamingWriter {
     private final CommandLog durable;
     private final MemoryGauge gauge;
     private final MemoryBudget budget;
-    private final AccessControl access;
+    private final CommandWriter commands;
     private final ReplacedMemory replaced;
     private final ClientMemoryShares shares;
     private final DecisionLog decisions = new DecisionLog("naming");
@@ -85,7 +85,7 @@ public final class NamingWriter {
             Limits limits,
             MemoryMonitor memory,
             AccessControl access) {
-        this.access = access;
+        this.commands = new CommandWriter(durable, access, decisions);
         this.ephemeral = ephemeral;
         this.durable = durable;
         this.gauge =
@@ -102,7 +102,7 @@ public final class NamingWriter {
 
     /** Returns the rights of callers, for the use cases that write here. */
     AccessControl access() {
-        return access;
+        return commands.access();
     }
 
     /** As {@link #append(EphemeralCommand)}, and logs the caller with the outcome. */
@@ -111,24 +111,18 @@ public final class NamingWriter {
                 command instanceof Register register && !register.instances().isEmpty()
                         ? register(caller, register)
                         : append(command);
-        return decisions.logOutcome(caller, () -> CommandFormatter.format(command), done);
+        return decisions.logOutcome(caller, command::line, done);
     }
 
-    /** As {@link #append(PersistentCommand)}, and logs the caller with the outcome. */
+    /** As {@link #append(PersistentCommand)}, with the right, log line and audit of the command. */
     public CompletionStage<Void> append(Caller caller, PersistentCommand command) {
-        CompletionStage<Void> done =
-                command instanceof Persist persist ? persist(caller, persist) : append(command);
-        Supplier<String> description = () -> CommandFormatter.format(command);
-        CompletionStage<Void> logged = decisions.logOutcome(caller, description, done);
-        return isAudited(command) ? access.audit().record(caller, description, logged) : logged;
-    }
-
-    /** Registrations are the work of programs, and too many. */
-    private static boolean isAudited(PersistentCommand command) {
-        return switch (command) {
-            case Persist _, PersistentCommand.Unpersist _, PersistentCommand.MarkHealth _ -> false;
-            case PersistentCommand.ChangeSetting _, PersistentCommand.OfService _ -> true;
-        };
+        return commands.append(
+                caller,
+                command,
+                () ->
+                        command instanceof Persist persist
+                                ? persist(caller, persist)
+                                : append(command));
     }
 
     /** Appends a command that adds no data. Fails: as the log and the command's outcome. */

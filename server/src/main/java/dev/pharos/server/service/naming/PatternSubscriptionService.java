@@ -1,11 +1,11 @@
 package dev.pharos.server.service.naming;
 
 import dev.pharos.core.access.Action;
-import dev.pharos.core.access.Resource;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.NamePattern;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.push.PatternSubscriptions;

@@ -1,11 +1,11 @@
 package dev.pharos.server.service.naming;
 
 import dev.pharos.core.access.Action;
-import dev.pharos.core.access.Resource;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceCluster;

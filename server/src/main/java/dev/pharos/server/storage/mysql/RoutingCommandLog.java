@@ -1,18 +1,16 @@
 package dev.pharos.server.storage.mysql;
 
-import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessOutcome;
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.ConfigCommand;
-import dev.pharos.core.config.ConfigOutcome;
-import dev.pharos.core.naming.NamingOutcome;
-import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.server.spi.CommandLog;
+import dev.pharos.server.spi.CommitHandler;
 import java.util.concurrent.CompletionStage;
 
 /**
  * Log that hands configurations and namespaces to the database, and everything else to another log.
  *
- * @param services log of persistent instances, services, naming settings and accounts
+ * @param services log of all other subjects
  * @param waitsForServices whether a barrier waits for both logs
  */
 public record RoutingCommandLog(CommandLog services, MysqlLog configs, boolean waitsForServices)
@@ -22,18 +20,10 @@ public record RoutingCommandLog(CommandLog services, MysqlLog configs, boolean w
     }
 
     @Override
-    public CompletionStage<NamingOutcome> append(PersistentCommand command) {
-        return services.append(command);
-    }
-
-    @Override
-    public CompletionStage<ConfigOutcome> append(ConfigCommand command) {
-        return configs.append(command);
-    }
-
-    @Override
-    public CompletionStage<AccessOutcome> append(AccessCommand command) {
-        return services.append(command);
+    public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
+        return (Command<?>) command instanceof ConfigCommand config
+                ? CommitHandler.typed(configs.append(config))
+                : services.append(command);
     }
 
     @Override

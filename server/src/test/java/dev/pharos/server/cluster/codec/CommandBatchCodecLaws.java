@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pharos.core.access.AccessCommand;
+import dev.pharos.core.command.Command;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.naming.PersistentCommand;
 import java.nio.ByteBuffer;
@@ -25,11 +26,12 @@ final class CommandBatchCodecLaws {
     void decodesWhatWasEncoded() {
         forEachSeed(
                 random -> {
-                    List<LoggedCommand> commands = new RandomCommands(random).some();
+                    List<Command<?>> commands = new RandomCommands(random).some();
                     ByteBuffer entry = entry(commands);
                     CommandBatch written = new CommandBatch(new ProposalId(7, 8), commands);
                     assertThat(CommandBatchCodec.batch(entry)).isEqualTo(written);
-                    assertThat(CommandBatchCodec.batch(entry, strings)).isEqualTo(written);
+                    assertThat(CommandBatchCodec.batch(entry, strings, Subjects.STANDARD))
+                            .isEqualTo(written);
                     assertThat(entry.position()).as("the entry may be read again").isZero();
                 });
     }
@@ -109,7 +111,7 @@ final class CommandBatchCodecLaws {
     void decodesThePreviousVersion() {
         forEachSeed(
                 random -> {
-                    List<LoggedCommand> commands = new RandomCommands(random).some();
+                    List<Command<?>> commands = new RandomCommands(random).some();
                     ByteBuffer entry = entry(commands);
                     ByteBuffer before = ByteBuffer.allocate(entry.limit() - 2 * Long.BYTES);
                     before.put((byte) 1).put(entry.slice(17, entry.limit() - 17)).flip();
@@ -118,11 +120,11 @@ final class CommandBatchCodecLaws {
                 });
     }
 
-    private static ByteBuffer entry(List<LoggedCommand> commands) {
+    private static ByteBuffer entry(List<Command<?>> commands) {
         return entry(new ProposalId(7, 8), commands);
     }
 
-    private static ByteBuffer entry(ProposalId proposal, List<LoggedCommand> commands) {
+    private static ByteBuffer entry(ProposalId proposal, List<Command<?>> commands) {
         return CommandBatchCodec.entry(
                 proposal, commands.stream().map(CommandBatchCodec::encode).toList());
     }

@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.codec;
 
 import dev.pharos.core.access.AccessCommand;
 import dev.pharos.core.access.Permission;
+import dev.pharos.core.command.Command;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.config.Capacity;
 import dev.pharos.core.config.ConfigCommand;
@@ -41,17 +42,17 @@ final class RandomCommands {
         this.random = random;
     }
 
-    LoggedCommand any() {
+    Command<?> any() {
         int type = random.nextInt(CONFIG_TYPES + SERVICE_TYPES + ACCESS_TYPES);
         if (type < CONFIG_TYPES) {
-            return new LoggedCommand.OfConfig(config(type));
+            return config(type);
         }
         return type < CONFIG_TYPES + SERVICE_TYPES
-                ? new LoggedCommand.OfService(service(type - CONFIG_TYPES))
-                : new LoggedCommand.OfAccess(access(type - CONFIG_TYPES - SERVICE_TYPES));
+                ? service(type - CONFIG_TYPES)
+                : access(type - CONFIG_TYPES - SERVICE_TYPES);
     }
 
-    List<LoggedCommand> some() {
+    List<Command<?>> some() {
         return list(this::any);
     }
 

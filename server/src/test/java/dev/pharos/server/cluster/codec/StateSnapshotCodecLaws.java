@@ -2,10 +2,14 @@ package dev.pharos.server.cluster.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.access.AccessCommand;
 import dev.pharos.core.access.AccessState;
+import dev.pharos.core.command.Command;
+import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.naming.NamingSetting;
 import dev.pharos.core.naming.NamingState;
+import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.core.naming.PersistentCommand.ChangeSetting;
 import dev.pharos.server.spi.Snapshottable.StateSnapshot;
 import java.nio.ByteBuffer;
@@ -53,7 +57,7 @@ final class StateSnapshotCodecLaws {
                     .isEqualTo(one.configState.bytes());
             assertThat(other.configState.historyBytes()).isEqualTo(one.configState.historyBytes());
             for (int i = 0; i < COMMANDS; i++) {
-                LoggedCommand next = commands.any();
+                Command<?> next = commands.any();
                 one.apply(next);
                 other.apply(next);
             }
@@ -83,11 +87,11 @@ final class StateSnapshotCodecLaws {
         private final NamingState namingState = new NamingState(60_000, true);
         private final AccessState accessState = new AccessState();
 
-        Object apply(LoggedCommand command) {
+        Object apply(Command<?> command) {
             return switch (command) {
-                case LoggedCommand.OfConfig config -> configState.apply(config.command());
-                case LoggedCommand.OfService service -> namingState.apply(service.command());
-                case LoggedCommand.OfAccess access -> accessState.apply(access.command());
+                case ConfigCommand config -> configState.apply(config);
+                case PersistentCommand service -> namingState.apply(service);
+                default -> accessState.apply((AccessCommand) command);
             };
         }
 

@@ -11,7 +11,7 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.bootstrap.SystemRuntime;
 import dev.pharos.server.cluster.NoLeaderReason;
-import dev.pharos.server.cluster.codec.LoggedCommand;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.push.ManualRuntime;
 import dev.pharos.server.spi.NodeRuntime;
@@ -247,9 +247,8 @@ final class ProposalQueueTest {
     private CompletableFuture<ConfigOutcome> add() {
         Proposal<ConfigOutcome> proposal =
                 new Proposal<>(
-                        new LoggedCommand.OfConfig(
-                                new ConfigCommand.RemoveNamespace(new Namespace("n"), 0)),
-                        ConfigOutcome.class);
+                        new ConfigCommand.RemoveNamespace(new Namespace("n"), 0),
+                        Subjects.STANDARD);
         proposals.add(proposal);
         return proposal.reply().toCompletableFuture();
     }

@@ -1,7 +1,7 @@
 package dev.pharos.server.cluster.raft;
 
-import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessOutcome;
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.Namespace;
@@ -54,26 +54,19 @@ final class RecordingState implements CommitHandler, SnapshotSource {
     }
 
     @Override
-    public CompletionStage<NamingOutcome> committed(PersistentCommand command) {
-        applied.add(((PersistentCommand.OfService) command).service().toString());
-        return CompletableFuture.completedStage(NamingOutcome.DONE);
-    }
-
-    @Override
-    public CompletionStage<ConfigOutcome> committed(ConfigCommand command) {
+    public <O extends Outcome> CompletionStage<O> committed(Command<O> command) {
+        if (command instanceof PersistentCommand.OfService change) {
+            applied.add(change.service().toString());
+            return CommitHandler.typed(CompletableFuture.completedStage(NamingOutcome.DONE));
+        }
         if (command instanceof ConfigCommand.RemoveNamespace remove) {
             if (remove.namespace().id().equals("poison")) {
                 throw new IllegalStateException("poisoned");
             }
             applied.add(remove.namespace().id());
         }
-        return CompletableFuture.completedStage(new ConfigOutcome.Done(applied.size()));
-    }
-
-    @Override
-    public CompletionStage<AccessOutcome> committed(AccessCommand command) {
-        applied.add(command.change());
-        return CompletableFuture.completedStage(new AccessOutcome.Done());
+        return CommitHandler.typed(
+                CompletableFuture.completedStage(new ConfigOutcome.Done(applied.size())));
     }
 
     @Override

@@ -18,7 +18,6 @@ import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StateMemoryLimits;
-import dev.pharos.server.state.AccessStateMachine;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
@@ -58,7 +57,7 @@ final class InstanceServiceTest {
                     stateMachine,
                     new ConfigStateMachine(
                             runtime, standard, dispatcher, new InMemoryHistoryStore()),
-                    new AccessStateMachine(runtime, standard));
+                    List.of());
     private final InstanceService service =
             new InstanceService(
                     runtime,

@@ -13,6 +13,7 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.server.bootstrap.ComponentSettings;
 import dev.pharos.server.bootstrap.SystemRuntime;
 import dev.pharos.server.bootstrap.folder.DataFolder;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.NodeSnapshotSource;
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.cluster.raft.RaftMemberSettings;
@@ -24,11 +25,11 @@ import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.spi.BackupSource.Backup;
-import dev.pharos.server.state.AccessStateMachine;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
 import dev.pharos.server.state.StateSettings;
+import dev.pharos.server.state.SubjectMachine;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -103,7 +104,7 @@ final class DurableNodeRun implements AutoCloseable {
         return new StateMachines(
                 new NamingStateMachine(runtime, settings, dispatcher),
                 new ConfigStateMachine(runtime, settings, dispatcher, past),
-                new AccessStateMachine(runtime, settings));
+                SubjectMachine.of(runtime, settings, Subjects.STANDARD.all()));
     }
 
     void publish(int key, int value) throws Exception {

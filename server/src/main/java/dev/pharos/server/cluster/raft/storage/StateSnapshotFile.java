@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.raft.storage;
 
 import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.cluster.codec.StateSnapshotCodec;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.spi.Snapshottable.StateSnapshot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,14 +19,20 @@ public final class StateSnapshotFile {
             new ChecksummedFile.Kind("snapshot", 0x504841524f53494dL, 1); // "PHAROSIM"
 
     private final ChecksummedFile file;
+    private final Subjects subjects;
 
     public StateSnapshotFile(Path file) {
+        this(file, Subjects.STANDARD);
+    }
+
+    public StateSnapshotFile(Path file, Subjects subjects) {
         this.file = new ChecksummedFile(file, KIND);
+        this.subjects = subjects;
     }
 
     /** Replaces the file. The caller syncs it. */
     public void write(StateSnapshot snapshot) throws IOException {
-        file.write(parts -> StateSnapshotCodec.write(snapshot, parts));
+        file.write(parts -> StateSnapshotCodec.write(snapshot, subjects, parts));
     }
 
     /**
@@ -35,7 +42,7 @@ public final class StateSnapshotFile {
      */
     public StateSnapshot read() throws IOException {
         StateSnapshotCodec.SnapshotBuilder snapshotBuilder =
-                new StateSnapshotCodec.SnapshotBuilder();
+                new StateSnapshotCodec.SnapshotBuilder(subjects);
         read(snapshotBuilder::add);
         return snapshotBuilder.snapshot();
     }
@@ -54,7 +61,7 @@ public final class StateSnapshotFile {
         try {
             read(
                     part -> {
-                        if (!StateSnapshotCodec.isOfAccounts(part)) {
+                        if (!subjects.isSecret(part)) {
                             byte[] bytes = new byte[part.remaining()];
                             part.get(bytes);
                             to.accept(bytes);

@@ -3,20 +3,17 @@ package dev.pharos.server.api.v1.config;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessOutcome;
 import dev.pharos.core.access.AccessView;
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigContent;
-import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeAddress;
-import dev.pharos.core.naming.NamingOutcome;
-import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.bootstrap.ComponentSettings;
@@ -226,18 +223,8 @@ final class LongPollsTest {
     /** Fails on services, which this test does not use. */
     private record OfConfig(ConfigStateMachine stateMachine) implements CommitHandler {
         @Override
-        public CompletionStage<NamingOutcome> committed(PersistentCommand command) {
-            throw new AssertionError(command);
-        }
-
-        @Override
-        public CompletionStage<ConfigOutcome> committed(ConfigCommand command) {
-            return stateMachine.committed(command);
-        }
-
-        @Override
-        public CompletionStage<AccessOutcome> committed(AccessCommand command) {
-            throw new AssertionError(command);
+        public <O extends Outcome> CompletionStage<O> committed(Command<O> command) {
+            return CommitHandler.typed(stateMachine.committed((ConfigCommand) command));
         }
     }
 }

@@ -2,12 +2,9 @@ package dev.pharos.server.api.v1.naming;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessOutcome;
 import dev.pharos.core.access.AccessView;
-import dev.pharos.core.config.ConfigCommand;
-import dev.pharos.core.config.ConfigOutcome;
-import dev.pharos.core.naming.NamingOutcome;
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
 import dev.pharos.core.naming.NamingValidator;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.server.api.http.HttpCall;
@@ -175,19 +172,9 @@ final class NamingApiFixture implements AutoCloseable {
     private record OfRegistry(NamingStateMachine stateMachine, List<PersistentCommand> committed)
             implements CommitHandler {
         @Override
-        public CompletionStage<NamingOutcome> committed(PersistentCommand command) {
-            committed.add(command);
-            return stateMachine.committed(command);
-        }
-
-        @Override
-        public CompletionStage<ConfigOutcome> committed(ConfigCommand command) {
-            throw new IllegalStateException("this test has no configurations");
-        }
-
-        @Override
-        public CompletionStage<AccessOutcome> committed(AccessCommand command) {
-            throw new IllegalStateException("this test has no accounts");
+        public <O extends Outcome> CompletionStage<O> committed(Command<O> command) {
+            committed.add((PersistentCommand) command);
+            return CommitHandler.typed(stateMachine.committed((PersistentCommand) command));
         }
     }
 }

@@ -11,15 +11,18 @@ import dev.pharos.core.access.AccessCommand.RemoveUser;
 import dev.pharos.core.access.AccessCommand.RevokePermission;
 import dev.pharos.core.access.AccessCommand.RevokeRole;
 import dev.pharos.core.access.AccessCommand.SetSigningKey;
+import dev.pharos.core.access.AccessState;
+import dev.pharos.core.access.AccessView;
+import dev.pharos.core.access.AuditEntry;
 import dev.pharos.core.access.Permission;
+import dev.pharos.core.access.User;
+import dev.pharos.core.command.Subject;
 import dev.pharos.core.config.Author;
+import dev.pharos.core.memory.ImmutableTreeMap;
 import java.util.Optional;
 
-/**
- * Binary format of commands for accounts. Releases without accounts cannot read them, so they are
- * written only when all members can.
- */
-final class AccessCommandCodec {
+/** Binary format of accounts and the audit trail. */
+final class AccessCodec implements SubjectCodec<AccessCommand, AccessView> {
     private static final int CREATE_USER = 65;
     private static final int CHANGE_PASSWORD = 66;
     private static final int REMOVE_USER = 67;
@@ -31,13 +34,23 @@ final class AccessCommandCodec {
     private static final int SET_SIGNING_KEY = 73;
     private static final int RECORD_CHANGE = 74;
 
-    private AccessCommandCodec() {}
+    private static final int COUNTERS = 9;
+    private static final int USER = 10;
+    private static final int PERMISSION = 11;
+    private static final int AUDIT = 12;
 
-    static boolean knows(int type) {
+    @Override
+    public Subject<AccessCommand, AccessView> subject() {
+        return AccessState.SUBJECT;
+    }
+
+    @Override
+    public boolean hasType(int type) {
         return type >= CREATE_USER && type <= RECORD_CHANGE;
     }
 
-    static void write(ByteWriter out, AccessCommand command) {
+    @Override
+    public void write(ByteWriter out, AccessCommand command) {
         out.int8(type(command));
         ConfigCommandCodec.author(out, command.author());
         out.int64(command.atMillis());
@@ -73,7 +86,8 @@ final class AccessCommandCodec {
         };
     }
 
-    static AccessCommand read(int type, ByteReader in) {
+    @Override
+    public AccessCommand read(int type, ByteReader in) {
         Author author = ConfigCommandCodec.author(in);
         long atMillis = in.int64();
         return switch (type) {
@@ -95,18 +109,84 @@ final class AccessCommandCodec {
         };
     }
 
+    @Override
+    public boolean hasKind(int kind) {
+        return kind >= COUNTERS && kind <= AUDIT;
+    }
+
+    @Override
+    public void writeParts(AccessView view, Parts parts) {
+        parts.add(COUNTERS, AccessCodec::counters, view);
+        view.users().values().forEach(one -> parts.add(USER, AccessCodec::user, one));
+        view.permissions()
+                .values()
+                .forEach(one -> parts.add(PERMISSION, AccessCodec::permission, one));
+        view.audit().values().forEach(one -> parts.add(AUDIT, AccessCodec::entry, one));
+    }
+
+    @Override
+    public AccessView readPart(AccessView view, int kind, ByteReader in) {
+        return switch (kind) {
+            case COUNTERS -> counters(in);
+            case USER -> view.with(new User(in.text(), in.text(), in.each(ByteReader::word)));
+            case PERMISSION -> view.with(permission(in));
+            case AUDIT ->
+                    view.with(
+                            new AuditEntry(
+                                    in.int64(),
+                                    in.int64(),
+                                    ConfigCommandCodec.author(in),
+                                    in.text()));
+            default -> throw in.broken("a part of the unknown kind " + kind);
+        };
+    }
+
+    @Override
+    public boolean isSecret() {
+        return true;
+    }
+
     private static void texts(ByteWriter out, String first, String second) {
         out.text(first);
         out.text(second);
     }
 
-    static void permission(ByteWriter out, Permission permission) {
+    private static void permission(ByteWriter out, Permission permission) {
         out.text(permission.role());
         out.text(permission.resource());
         out.text(permission.action());
     }
 
-    static Permission permission(ByteReader in) {
+    private static Permission permission(ByteReader in) {
         return new Permission(in.word(), in.word(), in.word());
+    }
+
+    private static void counters(ByteWriter out, AccessView access) {
+        out.optional(access.signingKey(), ByteWriter::text);
+        out.flag(access.isClaimed());
+        out.int64(access.lastEntry());
+    }
+
+    private static AccessView counters(ByteReader in) {
+        return new AccessView(
+                ImmutableTreeMap.empty(),
+                ImmutableTreeMap.empty(),
+                in.optional(ByteReader::text),
+                in.flag(),
+                ImmutableTreeMap.empty(),
+                in.int64());
+    }
+
+    private static void user(ByteWriter out, User user) {
+        out.text(user.name());
+        out.text(user.passwordHash());
+        out.each(user.roles(), ByteWriter::text);
+    }
+
+    private static void entry(ByteWriter out, AuditEntry entry) {
+        out.int64(entry.number());
+        out.int64(entry.atMillis());
+        ConfigCommandCodec.author(out, entry.author());
+        out.text(entry.change());
     }
 }

@@ -1,11 +1,7 @@
-package dev.pharos.core.access;
-
-import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Namespace;
-import dev.pharos.core.model.ServiceName;
+package dev.pharos.core.model;
 
 /**
- * Target of an access. Source: auth.md §5 of the reference.
+ * Target of an access, in the form that permissions of Nacos name.
  *
  * @param group {@code *} if the access is not limited to one
  * @param name {@code config/…} or {@code naming/…}; ends in {@code *} if the access is not limited

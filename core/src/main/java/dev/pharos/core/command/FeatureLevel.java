@@ -1,0 +1,15 @@
+package dev.pharos.core.command;
+
+/**
+ * Set of commands that a release can read. A release that adds commands adds the next level, and
+ * reads all lower ones. Nodes report their number to one another.
+ *
+ * @param features the additions of this level; completes the refusal <i>no … yet</i>
+ */
+public record FeatureLevel(int number, String features) {
+    public static final FeatureLevel FIRST = new FeatureLevel(1, "configurations or services");
+    public static final FeatureLevel ACCOUNTS = new FeatureLevel(2, "accounts");
+
+    /** The level of this release. */
+    public static final FeatureLevel CURRENT = ACCOUNTS;
+}

@@ -1,0 +1,48 @@
+package dev.pharos.server.cluster.codec;
+
+import dev.pharos.core.command.Subject;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The subjects of a node besides configurations and services, each with its codec. */
+public record Subjects(List<SubjectCodec<?, ?>> codecs) {
+    /** The subjects of this release. A new one is added here. */
+    public static final Subjects STANDARD = new Subjects(List.of(new AccessCodec()));
+
+    private static final int NUMBERS = 256;
+
+    /** Fails: {@code IllegalArgumentException} if two codecs have the same type or kind. */
+    public Subjects {
+        codecs = List.copyOf(codecs);
+        for (int number = 0; number < NUMBERS; number++) {
+            int types =
+                    ConfigCommandCodec.knows(number) || PersistentCommandCodec.knows(number)
+                            ? 1
+                            : 0;
+            int kinds = StateSnapshotCodec.knows(number) ? 1 : 0;
+            for (SubjectCodec<?, ?> codec : codecs) {
+                types += codec.hasType(number) ? 1 : 0;
+                kinds += codec.hasKind(number) ? 1 : 0;
+            }
+            if (types > 1 || kinds > 1) {
+                throw new IllegalArgumentException("two subjects have the type or kind " + number);
+            }
+        }
+    }
+
+    public List<Subject<?, ?>> all() {
+        return codecs.stream().<Subject<?, ?>>map(SubjectCodec::subject).toList();
+    }
+
+    /** Returns whether a part of a snapshot belongs to a secret subject. */
+    public boolean isSecret(ByteBuffer part) {
+        int kind = Byte.toUnsignedInt(part.get(part.position()));
+        return find(codec -> codec.hasKind(kind) && codec.isSecret()).isPresent();
+    }
+
+    Optional<SubjectCodec<?, ?>> find(Predicate<SubjectCodec<?, ?>> condition) {
+        return codecs.stream().filter(condition).findFirst();
+    }
+}

@@ -1,0 +1,83 @@
+package dev.pharos.server.state;
+
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
+import dev.pharos.core.command.Subject;
+import dev.pharos.server.spi.CatchUpStatus;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.Snapshottable.StateSnapshot;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The single writer of a subject: applies committed commands, and publishes an immutable view.
+ *
+ * <p>Thread: commands come in the log's order; the view is read from any thread, without a lock.
+ */
+public final class SubjectMachine<C extends Command<?>, V> {
+    private final Subject<C, V> subject;
+    private final Subject.State<C, V> state;
+    private final SingleWriterQueue queue;
+    private volatile V view;
+    private volatile CatchUpStatus catchUp = CatchUpStatus.CAUGHT_UP;
+
+    private SubjectMachine(NodeRuntime runtime, StateSettings settings, Subject<C, V> subject) {
+        this.subject = subject;
+        this.state = subject.states().get();
+        this.view = state.view();
+        String name = subject.name();
+        this.queue =
+                new SingleWriterQueue(
+                        name,
+                        settings.queueCapacity(),
+                        runtime.loop(name),
+                        () -> view = state.view());
+    }
+
+    /** Creates one for each subject. */
+    public static List<SubjectMachine<?, ?>> of(
+            NodeRuntime runtime, StateSettings settings, List<Subject<?, ?>> subjects) {
+        return subjects.stream()
+                .<SubjectMachine<?, ?>>map(one -> new SubjectMachine<>(runtime, settings, one))
+                .toList();
+    }
+
+    public V view() {
+        return view;
+    }
+
+    /** Fails: as {@link CatchUpStatus} says, thrown, while data may be missing here. */
+    public void requireCaughtUp() {
+        catchUp.requireCaughtUp();
+    }
+
+    Subject<C, V> subject() {
+        return subject;
+    }
+
+    void setCatchUpStatus(CatchUpStatus status) {
+        catchUp = status;
+    }
+
+    CompletionStage<Outcome> committed(Command<?> command) {
+        return queue.deliver(() -> state.apply(subject.commands().cast(command)));
+    }
+
+    /** Makes one batch of all commands that are committed within. */
+    void batch(Runnable commits) {
+        queue.batch(commits);
+    }
+
+    /** Returns the state after all commands committed so far. */
+    CompletionStage<V> snapshot() {
+        return queue.deliver(state::view);
+    }
+
+    CompletionStage<Void> restore(StateSnapshot snapshot) {
+        return queue.deliver(
+                () -> {
+                    state.restore(snapshot.of(subject));
+                    return null;
+                });
+    }
+}
