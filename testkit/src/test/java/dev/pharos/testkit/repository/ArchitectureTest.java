@@ -195,6 +195,7 @@ final class ArchitectureTest {
         checkLibrary("com.zaxxer.hikari..", STORAGE);
         checkLibrary("org.mariadb..", STORAGE);
         checkLibrary("org.snakeyaml..", API);
+        checkLibrary("com.github.difflib..", CLI);
     }
 
     @Test

@@ -485,7 +485,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             isBusy = false;
             if (state == State.ARRIVING && !arriving.add(length)) {
                 long max = server.limits().sizes().arrivingMaxBytes();
-                refuse(HttpResponse.text(503, new Fault.Busy("arriving bytes", max).message()));
+                refuse(
+                        HttpResponse.text(
+                                503, new Fault.Busy("bytes of request bodies", max).message()));
             }
             updateAutoRead();
         }
