@@ -7,6 +7,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Parses metadata from one parameter: a JSON object, or {@code key=value,key=value}.
@@ -24,6 +25,9 @@ public final class MetadataParser {
      */
     private static final Set<String> ABSENT =
             Set.of("null", "nil", "<nil>", "none", "undefined", "[]", "()", "map[]", "\"\"", "''");
+
+    /** Possessive, so that the time is linear in the length. */
+    private static final Pattern VALUE = Pattern.compile("[^=]*+=*+");
 
     private MetadataParser() {}
 
@@ -58,11 +62,10 @@ public final class MetadataParser {
     /** Parses pairs. Commas at the end are ignored; equals signs at the end belong to the value. */
     private static NavigableMap<String, String> pairs(String list, String text) {
         NavigableMap<String, String> pairs = new TreeMap<>();
-        String whole = list.replaceFirst(",+$", "");
-        for (String pair : whole.isEmpty() ? new String[0] : whole.split(",", -1)) {
+        for (String pair : list.isEmpty() ? new String[0] : list.split(",", 0)) {
             int equals = pair.indexOf('=');
             String value = pair.substring(equals + 1);
-            if (equals < 0 || value.replaceFirst("=+$", "").contains("=")) {
+            if (equals < 0 || !VALUE.matcher(value).matches()) {
                 throw invalid(text);
             }
             pairs.put(pair.substring(0, equals), value);

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -55,6 +56,15 @@ final class MetadataParserTest {
         assertThat(MetadataParser.parse("a=1,b=2,")).isEqualTo(Map.of("a", "1", "b", "2"));
         assertThat(MetadataParser.parse("token=YWJj==")).isEqualTo(Map.of("token", "YWJj=="));
         assertThat(MetadataParser.parse("{a=1, b=2}")).isEqualTo(Map.of("a", "1", "b", "2"));
+    }
+
+    /** Quadratic time would be hours, on an event loop. */
+    @ParameterizedTest
+    @ValueSource(strings = {",", "="})
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void refusesALongRunOfSeparatorsQuickly(String separator) {
+        assertThatThrownBy(() -> MetadataParser.parse("a=" + separator.repeat(2 << 20) + "b"))
+                .isInstanceOf(FaultException.class);
     }
 
     @Test
