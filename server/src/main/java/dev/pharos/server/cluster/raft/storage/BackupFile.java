@@ -9,6 +9,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UTFDataFormatException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
@@ -165,6 +166,8 @@ public final class BackupFile implements Backup {
                 return new Contents(atMillis, index, files, digest());
             } catch (EOFException e) {
                 throw new IOException(backup + " is damaged: it ends too early", e);
+            } catch (UTFDataFormatException e) {
+                throw new IOException(backup + " is damaged: a file's name is no text", e);
             }
         }
 
