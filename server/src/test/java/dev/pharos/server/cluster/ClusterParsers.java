@@ -1,0 +1,87 @@
+package dev.pharos.server.cluster;
+
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.NodeAddress;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.RaftRole;
+import dev.pharos.core.model.SeedNodes;
+import dev.pharos.server.cluster.codec.ByteReader;
+import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.CodecException;
+import dev.pharos.server.cluster.codec.CodecParsers;
+import dev.pharos.server.fuzz.Parser;
+import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.StateMemoryLimits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Parsers of the reports and queries between nodes, and of a node's record of its cluster. */
+public final class ClusterParsers {
+    private static final NodeId NODE = new NodeId("n1");
+    private static final NodeAddress ADDRESS = new NodeAddress("127.0.0.1", 8848);
+
+    private ClusterParsers() {}
+
+    public static List<Parser> all(Path folder) throws IOException {
+        SeedNodes seeds = SeedNodes.of(ADDRESS);
+        RaftStatus status =
+                new RaftStatus(
+                        RaftRole.LEADER,
+                        2,
+                        Optional.of(NODE),
+                        Optional.of(NODE),
+                        7,
+                        Duration.ZERO,
+                        Duration.ZERO);
+        NodeReport report =
+                new NodeReport(
+                        Optional.of("c"),
+                        seeds,
+                        "cluster.conf",
+                        false,
+                        Optional.of(seeds),
+                        Optional.of(status),
+                        List.of(NODE),
+                        Optional.of(new StateMemoryLimits(1, 2, 3)));
+        Path file = folder.resolve("cluster");
+        ClusterStateFile.open(file)
+                .write(
+                        new ClusterStateFile.Content(
+                                ClusterStateFile.Stage.MEMBER,
+                                Optional.of("c"),
+                                new TreeMap<>(Map.of(NODE, ADDRESS))));
+        return List.of(
+                Parser.of("node-report", NodeReport::decode, List.of(report.encode()))
+                        .refusingWith(CodecException.class)
+                        .refusingWith(FaultException.class),
+                queries(),
+                Parser.ofChecksummedFile("cluster-state", file, ClusterStateFile::open));
+    }
+
+    /** A one followed by zeros is valid in every format: a list of one item with empty texts. */
+    private static Parser queries() {
+        List<Function<ByteReader, ?>> readers = new ArrayList<>();
+        for (ClientQuery<?, ?> query : ClientQuery.ALL) {
+            readers.add(query.subject().read());
+            readers.add(query.answer().read());
+        }
+        Consumer<ByteWriter> sample =
+                out -> {
+                    out.int32(1);
+                    for (int i = 0; i < 12; i++) {
+                        out.int64(0);
+                    }
+                };
+        return CodecParsers.ofFields(
+                "client-query", readers, Collections.nCopies(readers.size(), sample));
+    }
+}

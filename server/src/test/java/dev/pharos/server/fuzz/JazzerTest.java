@@ -1,0 +1,85 @@
+package dev.pharos.server.fuzz;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Checks the law of {@link Parser} with Jazzer, which keeps the inputs that reach new code. Each
+ * parser gets a process, and a new folder in {@code target/jazzer} with the log and a failing
+ * input. {@code -Dparser=} selects by name, {@code -Dseed=} and {@code -Dcases=} change the search.
+ */
+@Tag("all")
+final class JazzerTest {
+    private static final long SEED = Long.getLong("seed", 1);
+    private static final int CASES = Integer.getInteger("cases", 30_000);
+
+    /** Ends the search early on a slow machine. */
+    private static final int SECONDS_MAX = Math.max(30, CASES / 1_000);
+
+    private static final int HANG_SECONDS = 120;
+
+    @TestFactory
+    Stream<DynamicTest> findsNoInputThatBreaksTheLaw(@TempDir Path folder) throws IOException {
+        return DynamicTest.stream(Parsers.selected(folder), Parser::name, JazzerTest::fuzz);
+    }
+
+    private static void fuzz(Parser parser) throws IOException, InterruptedException {
+        Path all = Files.createDirectories(Path.of("target", "jazzer").toAbsolutePath());
+        Path folder = Files.createTempDirectory(all, parser + "-");
+        Path corpus = Files.createDirectory(folder.resolve("corpus"));
+        for (int i = 0; i < parser.samples().size(); i++) {
+            Files.write(corpus.resolve("sample-" + i), parser.samples().get(i));
+        }
+        Path log = folder.resolve("jazzer.log");
+        Process jazzer =
+                new ProcessBuilder(command(parser, corpus))
+                        .directory(folder.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
+        try {
+            int status = jazzer.waitFor();
+            String output = Files.readString(log, ISO_8859_1);
+            String finding = output.substring(Math.max(0, output.indexOf("== Java Exception")));
+            assertThat(status).as("%s:%n%s", log, finding).isZero();
+            assertThat(output).as("coverage guides the search").containsPattern("DONE +cov: [1-9]");
+        } finally {
+            jazzer.destroyForcibly();
+        }
+    }
+
+    private static List<String> command(Parser parser, Path corpus) {
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx768m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+EnableDynamicAgentLoading",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-Dparser=" + parser,
+                "-cp",
+                System.getProperty("java.class.path"),
+                "com.code_intelligence.jazzer.Jazzer",
+                "--target_class=" + JazzerTarget.class.getName(),
+                "--instrumentation_includes=dev.pharos.**",
+                "--custom_hook_includes=dev.pharos.**",
+                // A search for names takes a regular expression on purpose.
+                "--disabled_hooks=com.code_intelligence.jazzer.sanitizers.RegexInjection",
+                "-seed=" + SEED,
+                "-runs=" + CASES,
+                "-max_total_time=" + SECONDS_MAX,
+                "-timeout=" + HANG_SECONDS,
+                corpus.toString());
+    }
+}
