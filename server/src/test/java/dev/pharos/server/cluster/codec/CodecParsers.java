@@ -37,9 +37,7 @@ public final class CodecParsers {
         return List.of(
                 Parser.of(
                                 "log-entry",
-                                input ->
-                                        CommandBatchCodec.batch(
-                                                ByteBuffer.wrap(input), new StringPool()),
+                                input -> CommandBatchCodec.batch(ByteBuffer.wrap(input)),
                                 entries)
                         .refusingWith(CodecException.class),
                 Parser.of("snapshot-part", CodecParsers::part, parts)
