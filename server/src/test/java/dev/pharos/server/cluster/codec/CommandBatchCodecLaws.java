@@ -3,8 +3,9 @@ package dev.pharos.server.cluster.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pharos.core.access.AccessCommand;
 import dev.pharos.core.command.Command;
+import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.command.Subject;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.naming.PersistentCommand;
 import java.nio.ByteBuffer;
@@ -12,12 +13,21 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Properties of the encoding, over random commands; {@code -Dseed=} repeats a failure. */
 final class CommandBatchCodecLaws {
     private static final int CASES = 1_000;
+
+    /** Types of commands that each level has added. A level gets its row when it is released. */
+    private static final List<Set<Integer>> RELEASED =
+            List.of(
+                    Set.of(
+                            1, 2, 3, 4, 5, 6, 7, 8, 10, 11, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42,
+                            43, 44, 45),
+                    Set.of(65, 66, 67, 68, 69, 70, 71, 72, 73, 74));
 
     private final StringPool strings = new StringPool(); // shared by all entries of a test
 
@@ -40,20 +50,36 @@ final class CommandBatchCodecLaws {
     void coversEveryTypeOfCommand() {
         RandomCommands commands = new RandomCommands(new Random(1));
         Set<Class<?>> made = new HashSet<>();
-        for (int i = 0; i < RandomCommands.CONFIG_TYPES; i++) {
-            made.add(commands.config(i).getClass());
-        }
-        for (int i = 0; i < RandomCommands.SERVICE_TYPES; i++) {
-            made.add(commands.service(i).getClass());
-        }
-        for (int i = 0; i < RandomCommands.ACCESS_TYPES; i++) {
-            made.add(commands.access(i).getClass());
+        for (int i = 0; i < CASES; i++) {
+            made.add(commands.any().getClass());
         }
         assertThat(made)
                 .containsExactlyInAnyOrderElementsOf(
-                        Stream.of(ConfigCommand.class, PersistentCommand.class, AccessCommand.class)
+                        Stream.concat(
+                                        Stream.of(ConfigCommand.class, PersistentCommand.class),
+                                        Subjects.STANDARD.all().stream().map(Subject::commands))
                                 .flatMap(CommandBatchCodecLaws::records)
                                 .toList());
+    }
+
+    /** A new command with the level of an old one would reach members that cannot read it. */
+    @Test
+    void givesEachNewTypeOfCommandANewLevel() {
+        forEachSeed(
+                random -> {
+                    Command<?> command = new RandomCommands(random).any();
+                    int type = Byte.toUnsignedInt(CommandBatchCodec.encode(command)[0]);
+                    int level = command.declaration().level().number();
+                    int released =
+                            IntStream.rangeClosed(1, RELEASED.size())
+                                    .filter(one -> RELEASED.get(one - 1).contains(type))
+                                    .findFirst()
+                                    .orElse(RELEASED.size() + 1);
+                    assertThat(level).as("level of %s", command.getClass()).isEqualTo(released);
+                    assertThat(level)
+                            .as("FeatureLevel.CURRENT")
+                            .isLessThanOrEqualTo(FeatureLevel.CURRENT.number());
+                });
     }
 
     private static Stream<Class<?>> records(Class<?> family) {

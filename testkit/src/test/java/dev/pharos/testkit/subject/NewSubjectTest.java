@@ -1,0 +1,236 @@
+package dev.pharos.testkit.subject;
+
+import static dev.pharos.testkit.contract.StageAwait.answer;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.pharos.core.access.AccessState;
+import dev.pharos.core.access.AccessView;
+import dev.pharos.core.access.AuditEntry;
+import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.server.bootstrap.ComponentSettings;
+import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.bootstrap.storage.DataFolderStorage;
+import dev.pharos.server.bootstrap.storage.DurableLog;
+import dev.pharos.server.bootstrap.storage.DurableStorage;
+import dev.pharos.server.bootstrap.storage.MysqlStorage;
+import dev.pharos.server.cluster.codec.StateSnapshotCodec;
+import dev.pharos.server.cluster.codec.SubjectCodec;
+import dev.pharos.server.cluster.codec.Subjects;
+import dev.pharos.server.cluster.raft.InitialState;
+import dev.pharos.server.cluster.raft.RaftSettings;
+import dev.pharos.server.cluster.raft.storage.BackupFile;
+import dev.pharos.server.cluster.raft.storage.HistoryFiles;
+import dev.pharos.server.diagnosis.FindingRegistry;
+import dev.pharos.server.metrics.LogMeter;
+import dev.pharos.server.metrics.PushMeter;
+import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.CommandWriter;
+import dev.pharos.server.service.DecisionLog;
+import dev.pharos.server.service.account.AccessWriter;
+import dev.pharos.server.spi.BackupSource.Backup;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.MemberLevels.Member;
+import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.LevelGate;
+import dev.pharos.server.state.NamingStateMachine;
+import dev.pharos.server.state.StateMachines;
+import dev.pharos.server.state.SubjectMachine;
+import dev.pharos.server.storage.mysql.ConflictPolicy;
+import dev.pharos.server.storage.mysql.MysqlSettings;
+import dev.pharos.testkit.mysql.MariaDb;
+import dev.pharos.testkit.mysql.NacosDatabase;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A subject that only this test knows gets all that the durable state offers, with either store.
+ */
+final class NewSubjectTest {
+    private static final Subjects SUBJECTS =
+            new Subjects(
+                    Stream.concat(
+                                    Subjects.STANDARD.codecs().stream(),
+                                    Stream.of(new CounterCodec(250)))
+                            .toList());
+    private static final ComponentSettings SETTINGS = ComponentSettings.standard();
+    private static final Caller OPERATOR = new Caller("127.0.0.1", "", "", Caller.OPERATOR);
+    private static final Member UPGRADED =
+            new Member("a:8848", OptionalInt.of(Counters.LEVEL.number()));
+    private static final Member OLDER =
+            new Member("b:8848", OptionalInt.of(FeatureLevel.CURRENT.number()));
+    private static final Member SILENT = new Member("c:8848", OptionalInt.empty());
+
+    private final String id = UUID.randomUUID().toString();
+    private volatile List<Member> members = List.of();
+
+    @Test
+    void livesInTheDataFolder(@TempDir Path folder) throws Exception {
+        assertLives(folder, Optional.empty());
+    }
+
+    @Test
+    void livesBesideADatabase(@TempDir Path folder) throws Exception {
+        try (MariaDb server = MariaDb.start(folder.resolve("database"))) {
+            NacosDatabase.create(server);
+            assertLives(folder, Optional.of(server));
+        }
+    }
+
+    @Test
+    void cannotTakeTheNumberOfAnotherSubject() {
+        for (int taken : List.of(1, 13, 33, 65)) {
+            List<SubjectCodec<?, ?>> codecs =
+                    List.of(Subjects.STANDARD.codecs().getFirst(), new CounterCodec(taken));
+            assertThatThrownBy(() -> new Subjects(codecs))
+                    .hasMessage("two subjects have the type or kind " + taken);
+        }
+    }
+
+    private void assertLives(Path folder, Optional<MariaDb> database) throws Exception {
+        Path own = folder.resolve("node");
+        try (Node node = new Node(own, database)) {
+            assertWaitsForAllMembers(node);
+            assertFollowsItsDeclaration(node);
+            answer(node.log.raft().takeSnapshot());
+        }
+        // From here on a member is away, and only the snapshot knows that the level is in use.
+        members = List.of(UPGRADED, SILENT);
+        try (Node node = new Node(own, database)) {
+            assertThat(node.counters()).isEqualTo(Map.of("a", 2L));
+            assertThat(answer(node.add(OPERATOR, "b", 5)).value()).isEqualTo(5);
+        }
+        Path file = folder.resolve("backup");
+        try (Node node = new Node(own, database)) {
+            assertThat(node.counters()).isEqualTo(Map.of("a", 2L, "b", 5L));
+            try (Backup backup = answer(node.log.backups().take());
+                    OutputStream out = Files.newOutputStream(file)) {
+                backup.writeTo(out);
+            }
+        }
+        Path restored = folder.resolve("restored");
+        InitialState.write(
+                restored.resolve("raft"), id, files -> BackupFile.unpack(file, files).files());
+        try (Node node = new Node(restored, Optional.empty())) {
+            assertThat(node.counters()).isEqualTo(Map.of("a", 2L, "b", 5L));
+            assertThat(answer(node.add(OPERATOR, "a", 1)).value()).isEqualTo(3);
+        }
+    }
+
+    private void assertWaitsForAllMembers(Node node) throws Exception {
+        members = List.of(UPGRADED, OLDER, SILENT);
+        assertThatThrownBy(() -> answer(node.add(OPERATOR, "a", 1)))
+                .hasMessageEndingWith(
+                        "no counters yet: the node b:8848 runs an earlier release, the node"
+                                + " c:8848 has not said yet which release it runs; upgrade"
+                                + " and start"
+                                + " all nodes of the cluster");
+        assertThat(node.counters()).isEmpty();
+        // An earlier release can still read the snapshots: this codec lacks the counters.
+        answer(node.log.raft().takeSnapshot());
+        StateSnapshotCodec.SnapshotBuilder earlier = new StateSnapshotCodec.SnapshotBuilder();
+        StateSnapshotCodec.write(
+                answer(node.state.snapshot()),
+                SUBJECTS,
+                part -> earlier.add(ByteBuffer.wrap(part)));
+        assertThat(earlier.snapshot().level()).isEqualTo(FeatureLevel.FIRST.number());
+        members = List.of(UPGRADED);
+    }
+
+    private static void assertFollowsItsDeclaration(Node node) throws Exception {
+        assertThatThrownBy(() -> node.add(new Caller("127.0.0.1", "", "", "ann"), "a", 1))
+                .hasMessage("no permission to administer counters");
+        assertThat(answer(node.add(OPERATOR, "a", 2)).value()).isEqualTo(2);
+        assertThatThrownBy(() -> answer(node.add(OPERATOR, "a", -3)))
+                .hasMessageEndingWith("counter a: it is too low");
+        assertThat(node.state.of(AccessState.SUBJECT).view().audit().values())
+                .extracting(AuditEntry::change)
+                .containsExactly("add counter=a amount=2");
+    }
+
+    /** The durable parts of a node, assembled as {@code NodeAssembly} does. */
+    private final class Node implements AutoCloseable {
+        private final SystemRuntime runtime =
+                new SystemRuntime((_, failure) -> failure.printStackTrace());
+        private final DurableStorage storage;
+        private final StateMachines state;
+        private final DurableLog log;
+        private final CommandWriter writer;
+
+        Node(Path folder, Optional<MariaDb> database) throws IOException {
+            RaftSettings raft = SETTINGS.raft(Files.createDirectories(folder).resolve("raft"), id);
+            DurableStorage disk =
+                    new DataFolderStorage(
+                            raft,
+                            HistoryFiles.open(raft.member().history(), 1 << 20),
+                            Optional.empty(),
+                            SUBJECTS);
+            storage =
+                    database.isEmpty()
+                            ? disk
+                            : MysqlStorage.open(() -> disk, options(folder, database.get()));
+            PushDispatcher pushes = new PushDispatcher(runtime, SETTINGS.push(), PushMeter.fresh());
+            state =
+                    new StateMachines(
+                            new NamingStateMachine(runtime, SETTINGS.state(), pushes),
+                            new ConfigStateMachine(
+                                    runtime, SETTINGS.state(), pushes, storage.historyStore()),
+                            SubjectMachine.of(runtime, SETTINGS.state(), storage.subjects().all()));
+            LevelGate gate = new LevelGate(() -> members, state);
+            log = storage.start(runtime, state, LogMeter.fresh()).behind(gate);
+            Supplier<AccessView> accounts = state.of(AccessState.SUBJECT)::view;
+            AccessWriter audit = new AccessWriter(runtime, log.services(), accounts, gate);
+            writer =
+                    new CommandWriter(
+                            log.commands(),
+                            new AccessControl(accounts, audit),
+                            new DecisionLog("config"));
+        }
+
+        CompletionStage<Counters.Sum> add(Caller caller, String name, long amount) {
+            return writer.append(caller, new Counters.Add(name, amount));
+        }
+
+        Map<String, Long> counters() {
+            return state.of(Counters.SUBJECT).view();
+        }
+
+        @Override
+        public void close() {
+            log.commands().close();
+            storage.historyStore().close();
+            runtime.close();
+        }
+    }
+
+    private static MysqlStorage.Options options(Path folder, MariaDb server) {
+        var database =
+                new MysqlSettings.Database(server.url("nacos"), MariaDb.USER, MariaDb.PASSWORD);
+        return new MysqlStorage.Options(
+                new MysqlSettings(
+                        List.of(database), Map.of(), Duration.ofMinutes(1), 1024, 1 << 20),
+                SETTINGS.state(),
+                SETTINGS.push(),
+                folder.resolve("copy"),
+                folder.resolve("accounts"),
+                ConflictPolicy.STOP,
+                Optional.empty(),
+                new FindingRegistry(),
+                Optional.empty());
+    }
+}
