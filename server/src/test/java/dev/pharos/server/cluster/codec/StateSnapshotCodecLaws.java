@@ -2,9 +2,9 @@ package dev.pharos.server.cluster.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.core.access.AccessCommand;
-import dev.pharos.core.access.AccessState;
 import dev.pharos.core.command.Command;
+import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.command.Subject;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.naming.NamingSetting;
@@ -14,7 +14,9 @@ import dev.pharos.core.naming.PersistentCommand.ChangeSetting;
 import dev.pharos.server.spi.Snapshottable.StateSnapshot;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -82,28 +84,53 @@ final class StateSnapshotCodecLaws {
         return kinds;
     }
 
+    private record SubjectState<C extends Command<?>, V>(
+            Subject<C, V> subject, Subject.State<C, V> state) {
+        static <C extends Command<?>, V> SubjectState<C, V> of(Subject<C, V> subject) {
+            return new SubjectState<>(subject, subject.states().get());
+        }
+
+        void applyIfOwn(Command<?> command) {
+            if (subject.commands().isInstance(command)) {
+                state.apply(subject.commands().cast(command));
+            }
+        }
+
+        void restore(StateSnapshot image) {
+            state.restore(image.of(subject));
+        }
+    }
+
     private static final class State {
         private final ConfigState configState = new ConfigState();
         private final NamingState namingState = new NamingState(60_000, true);
-        private final AccessState accessState = new AccessState();
+        private final List<SubjectState<?, ?>> subjects =
+                Subjects.STANDARD.all().stream().<SubjectState<?, ?>>map(SubjectState::of).toList();
+        private int level;
 
-        Object apply(Command<?> command) {
-            return switch (command) {
+        void apply(Command<?> command) {
+            level = Math.max(level, command.declaration().level().number());
+            switch (command) {
                 case ConfigCommand config -> configState.apply(config);
                 case PersistentCommand service -> namingState.apply(service);
-                default -> accessState.apply((AccessCommand) command);
-            };
+                default -> subjects.forEach(one -> one.applyIfOwn(command));
+            }
         }
 
         StateSnapshot image() {
+            Map<Subject<?, ?>, Object> views = new HashMap<>();
+            subjects.forEach(one -> views.put(one.subject(), one.state().view()));
+            // Up to the accounts, a snapshot derives its level from its views.
+            int recorded = level > FeatureLevel.ACCOUNTS.number() ? level : 0;
             return new StateSnapshot(
-                    configState.snapshot(), namingState.snapshot(), accessState.view());
+                    configState.snapshot(), namingState.snapshot(), views, recorded);
         }
 
         void restore(StateSnapshot image) {
             configState.restore(image.configs());
             namingState.restore(image.services());
-            accessState.restore(image.access());
+            subjects.forEach(one -> one.restore(image));
+            level = image.level();
         }
     }
 }
