@@ -56,7 +56,7 @@ public record Permission(String role, String resource, String action)
 
     /**
      * Names the public namespace as resources do. Source: Nacos 2 names it by an empty text, and
-     * Nacos 3 by public (console-auth-v1.md §4 of the reference).
+     * Nacos 3 by public.
      */
     private String canonicalResource() {
         return resource.startsWith(":") ? PUBLIC + resource : resource;

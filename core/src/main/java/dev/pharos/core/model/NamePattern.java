@@ -4,7 +4,7 @@ package dev.pharos.core.model;
  * Pattern for the names of services or configurations in one namespace.
  *
  * <p>{@code *} at the beginning and at the end of {@code group} and {@code name} stands for any
- * characters, and in between for itself. Source: grpc.md §5.5 of the reference; clients drop names
+ * characters, and in between for itself. Source: the fuzzy watch of Nacos 3.0; clients drop names
  * that do not match by these rules.
  */
 public record NamePattern(Namespace namespace, String group, String name) {

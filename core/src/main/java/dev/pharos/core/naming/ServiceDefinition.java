@@ -24,7 +24,7 @@ public record ServiceDefinition(
      * compares labels that a CMDB has for client and instance; since Pharos has no CMDB, it selects
      * all too, and is only stored and shown.
      *
-     * <p>Source: naming-v1 §1 of the reference; Nacos without a CMDB plugin does the same.
+     * <p>Source: Nacos 2.5.1 without a CMDB plugin does the same.
      */
     public record Selector(String type, String expression) {
         public static final Selector NONE = new Selector("none", "");

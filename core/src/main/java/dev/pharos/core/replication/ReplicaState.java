@@ -10,7 +10,7 @@ import java.util.Set;
  * it has seen are included only by id.
  *
  * @param versions the writes that the sender has seen
- * @param entries those that the receiver has not seen
+ * @param entries the entries that the receiver has not seen
  * @param known the registrations of all other entries
  * @param order the highest registration order that the sender has ever seen
  */

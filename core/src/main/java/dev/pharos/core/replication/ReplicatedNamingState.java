@@ -309,8 +309,8 @@ public final class ReplicatedNamingState {
 
     /**
      * Starts a new run when other nodes know a later one of this node, or count this one as ended.
-     * That happens after the data folder was lost or restored from an older copy, and means that
-     * new writes may be taken for writes that were seen before. All entries of the old run are
+     * This case occurs after the data folder was lost or restored from an older copy, and means
+     * that new writes may be taken for writes that were seen before. All entries of the old run are
      * written again under the new one.
      */
     private void renumberIfOutdated(VersionVector known) {

@@ -121,7 +121,7 @@ final class AccessStateTest {
         return Permission.permit(state.view().permissions(ann), action, resource);
     }
 
-    /** Source: auth.md §5 of the reference. */
+    /** Source: the permissions of Nacos 2.5.1. */
     @Test
     void readsPatternsOfNacos2ForThePublicNamespace() {
         state.apply(new CreateUser("ann", "h", ROOT, 1));

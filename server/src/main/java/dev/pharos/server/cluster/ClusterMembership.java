@@ -118,7 +118,7 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
     /**
      * Components that membership works with.
      *
-     * @param self what this node tells others when they connect
+     * @param self the handshake that this node sends
      * @param foundingHook further steps to be done before this node founds a cluster
      */
     public record Dependencies(
@@ -430,7 +430,7 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         group().bootstrap();
     }
 
-    /** Writes what is needed after a restart. */
+    /** Writes the stage and the addresses of members, which a restart needs. */
     private void saveMembership(ClusterObservation observation) throws IOException {
         ClusterStateFile.Content content = stateFile.content();
         List<NodeId> voters = group().members();

@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * Everything that this node observes of the cluster at one moment.
  *
- * @param self what this node tells others when they connect
+ * @param self the handshake that this node sends
  * @param own this node's status report
  * @param seedList its seed list
  * @param seeds the status of each entry in its own seed list and in those of other members

@@ -100,8 +100,8 @@ public final class SeedListWatcher {
     }
 
     /**
-     * Returns why a DNS name resolves to no address, if so. That is also the answer of a DNS server
-     * that is out of order, for which no node may be removed from the cluster.
+     * Returns why a DNS name resolves to no address, if so. No address is also the answer of a DNS
+     * server that is out of order, for which no node may be removed from the cluster.
      */
     private static Optional<String> unresolved(SeedList seedList) {
         return seedList.dnsName()

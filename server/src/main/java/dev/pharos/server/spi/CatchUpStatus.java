@@ -22,7 +22,7 @@ public interface CatchUpStatus {
 
     /**
      * Returns why the cluster may have committed changes that are missing here; empty if it has
-     * none. That can be so for longer than there is a {@link #staleReason}.
+     * none. This state can outlast the {@link #staleReason}.
      */
     default Optional<Fault> incompleteReason() {
         return staleReason();

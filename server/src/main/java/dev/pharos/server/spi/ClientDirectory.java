@@ -46,7 +46,7 @@ public interface ClientDirectory {
     /**
      * Pushes of one node.
      *
-     * @param samples those of the last minutes, oldest first
+     * @param samples the samples of the last minutes, oldest first
      * @param slow clients whose acknowledgement is missing now
      */
     record PushReport(List<PushSample> samples, List<Subscriber> slow) {}
@@ -94,7 +94,7 @@ public interface ClientDirectory {
         /**
          * Asks clients to reconnect to other nodes, each to one of them; returns how many.
          *
-         * @param relocations those from this node
+         * @param relocations the relocations from this node
          */
         default int relocate(List<Relocation> relocations) {
             return 0; // for a node without gRPC clients

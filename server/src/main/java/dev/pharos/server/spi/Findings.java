@@ -16,8 +16,8 @@ public interface Findings {
      *
      * @param name of the kind of condition, one word with dashes
      * @param place the affected file, node or setting
-     * @param cause what is wrong
-     * @param remedy what to do
+     * @param cause the problem
+     * @param remedy the action that ends it
      */
     record Finding(String name, String place, String cause, String remedy) {}
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Cache of short strings that occur again and again, such as names of groups: equal ones are
- * shared. That saves memory, and maps are faster when they compare a string with itself.
+ * shared. Sharing saves memory, and maps are faster when they compare a string with itself.
  *
  * <p>Limit: {@value #SIZE} strings of {@value #SIZE_MAX} bytes; a new one replaces an older one.
  * Thread: one at a time.

@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Chooses where the append requests of a leader are handled: on the thread that receives them,
- * which saves a change of thread for each heartbeat and each entry. That thread also receives all
- * other messages of the leader's node, votes too. So a request that may take longer goes to a
+ * which saves a change of thread for each heartbeat and each entry. The same thread also receives
+ * all other messages of the leader's node, votes too. So a request that may take longer goes to a
  * thread of its own, and so do the following ones until that thread has caught up.
  *
  * <p>Order: kept among the requests that one thread receives.

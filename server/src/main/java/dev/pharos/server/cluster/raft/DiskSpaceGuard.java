@@ -46,7 +46,7 @@ final class DiskSpaceGuard {
      * @param stops counts how often the folder was full
      */
     record WatchedFolder(Path folder, LongSupplier free, LongAdder stops) {
-        /** Returns the watched folder. One that does not exist yet counts as having space. */
+        /** Returns the watched folder. A folder that does not exist yet counts as having space. */
         static WatchedFolder of(Path folder, LogMeter meter) {
             return new WatchedFolder(
                     folder,

@@ -47,8 +47,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Replicated log that brings all durable commands into one order, kept by a Raft group.
  *
- * <p>A refused command has not happened and never will. One that was sent and whose outcome cannot
- * be found out fails with {@link Fault.OutcomeUnknown}.
+ * <p>A refused command has not happened and never will. A command that was sent and whose outcome
+ * cannot be found out fails with {@link Fault.OutcomeUnknown}.
  */
 public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     static final Fault STOPPING = new Fault.Unavailable("this node is stopping", "try another one");

@@ -328,7 +328,7 @@ public final class RaftMember implements AutoCloseable {
     }
 
     /**
-     * Returns the library's name of a member. That is the node id; the port, which the library
+     * Returns the library's name of a member. The name is the node id; the port, which the library
      * wants too, means nothing.
      */
     static PeerId peer(String id) {

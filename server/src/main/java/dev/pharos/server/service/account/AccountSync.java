@@ -71,7 +71,7 @@ public final class AccountSync {
     /** Last entry of the audit trail whose change the tables have got. */
     private long comparedEntry = Long.MAX_VALUE;
 
-    /** What was common to both sides, and was not in the tables at the last comparison. */
+    /** Items that were common to both sides, and were not in the tables at the last comparison. */
     private Set<AccountItem> missing = Set.of();
 
     /**

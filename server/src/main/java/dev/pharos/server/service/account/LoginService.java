@@ -73,7 +73,7 @@ public final class LoginService {
     /**
      * Settings of tokens.
      *
-     * @param key that signs them; absent: the cluster generates one
+     * @param key the key that signs tokens; absent: the cluster generates one
      * @param life time until a token expires
      */
     public record Settings(Optional<TokenKey> key, Duration life) {}

@@ -40,8 +40,8 @@ public final class ConfigImportService {
     }
 
     /**
-     * A configuration to store. What it says nothing about stays as it is in the configuration that
-     * it replaces.
+     * A configuration to store. Parts that it does not name stay as they are in the configuration
+     * that it replaces.
      *
      * @param type empty if not stated; that of a new configuration then follows from its name
      * @param encryptedKey empty if not stated
@@ -64,9 +64,7 @@ public final class ConfigImportService {
                     withoutEmpty(config.metadata()));
         }
 
-        /**
-         * What was cleared counts as never stated, because a database cannot tell the two apart.
-         */
+        /** A cleared field counts as never stated, because a database cannot tell the two apart. */
         private static ConfigMetadata withoutEmpty(ConfigMetadata all) {
             Predicate<String> isGiven = text -> !text.isEmpty();
             return new ConfigMetadata(
@@ -110,8 +108,8 @@ public final class ConfigImportService {
     /**
      * Result of an import.
      *
-     * @param failed those that stopped the import, and those that were refused
-     * @param skipped those that exist already, or that follow where it stopped
+     * @param failed the entries that stopped the import or were refused
+     * @param skipped the entries that exist already, or that follow where it stopped
      */
     public record Report(int stored, List<NotStored> failed, List<NotStored> skipped) {
         public static final Report EMPTY = new Report(0, List.of(), List.of());
@@ -147,7 +145,9 @@ public final class ConfigImportService {
         return run.report();
     }
 
-    /** What an entry keeps must be current, also if it was published at another node. */
+    /**
+     * The parts that an entry keeps must be current, also if they were published at another node.
+     */
     private void awaitCaughtUp() {
         try {
             configs.catchUp().toCompletableFuture().join();

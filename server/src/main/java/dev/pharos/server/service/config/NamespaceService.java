@@ -106,7 +106,7 @@ public final class NamespaceService {
     }
 
     /**
-     * Removes a namespace; no effect if there is none. One that still has configurations or
+     * Removes a namespace; no effect if there is none. A namespace that still has configurations or
      * services stays listed, and is removed once the last of them is gone.
      */
     public CompletionStage<Void> remove(Caller caller, Namespace namespace) {

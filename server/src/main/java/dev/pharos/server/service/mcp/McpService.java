@@ -54,7 +54,7 @@ public final class McpService {
     /**
      * Version to be published.
      *
-     * @param id that a new server gets; absent: it follows from the name
+     * @param id the id that a new server gets; absent: it follows from the name
      * @param tools JSON object with its tools; absent: an existing version keeps those it has
      * @param resources JSON object with its resources; absent: as for the tools
      * @param address where the server is; absent if it registers itself, or with another service

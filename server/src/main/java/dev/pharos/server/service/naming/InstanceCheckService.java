@@ -26,7 +26,7 @@ public final class InstanceCheckService {
     private final Prober prober;
     private final AllowedNetworks allowed;
 
-    /** What decides the health of an instance, or what a check finds now. */
+    /** Source of the health of an instance, or the result of a check. */
     public enum Status {
         /** It is ephemeral, and reports itself. */
         SELF_REPORTED,

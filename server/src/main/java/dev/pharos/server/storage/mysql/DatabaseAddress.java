@@ -10,8 +10,8 @@ import java.util.Properties;
  * One address of the database, with its account. Thread: any; connecting blocks.
  *
  * <p>Unless the URL decides, connections are encrypted if the server can do it, as the driver of
- * MySQL does. Those within this machine are encrypted only if the server demands it, because that
- * triples the time of a short query.
+ * MySQL does. Connections within this machine are encrypted only if the server demands it, because
+ * that triples the time of a short query.
  */
 final class DatabaseAddress {
     private static final String PLAIN = "disable";

@@ -25,7 +25,7 @@ public final class DatabaseInspector {
      */
     private static final Duration ANSWER_MAX = Duration.ofMinutes(10);
 
-    /** What a Nacos reads as a regular expression, and Pharos as plain text. */
+    /** Text that a Nacos reads as a regular expression, and Pharos as plain text. */
     private static final Pattern EXPRESSION =
             Pattern.compile("\\.\\*:|:\\.\\*|/\\.\\*|[|()\\[\\]{}+?^$\\\\]");
 

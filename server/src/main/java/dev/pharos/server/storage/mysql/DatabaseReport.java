@@ -11,7 +11,7 @@ import java.util.Map;
  * @param schema versions of Nacos that have such tables
  * @param counts rows by table
  * @param oddRows rows that Nacos does not write in this way, by kind; without kinds that have none
- * @param start what the start of a node will do with the tables
+ * @param start the steps that the start of a node will take on the tables
  */
 public record DatabaseReport(
         String place,

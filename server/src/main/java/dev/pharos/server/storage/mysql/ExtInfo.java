@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the column {@code ext_info} of the history says about a former version. Source: Nacos 2.5,
+ * Facts about a former version in the column {@code ext_info} of the history. Source: Nacos 2.5,
  * which has no member for the time of the publish, and passes over ours.
  */
 record ExtInfo(Map<String, String> members) {

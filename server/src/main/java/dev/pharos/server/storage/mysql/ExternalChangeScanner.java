@@ -47,7 +47,7 @@ final class ExternalChangeScanner implements AutoCloseable {
     private volatile Optional<Session> session = Optional.empty();
     private String place = "";
 
-    /** What the last scan did not find in the tables. */
+    /** Items that the last scan did not find in the tables. */
     private Set<TableComparison.Item> missing = Set.of();
 
     private int unconfirmedScans;

@@ -52,7 +52,7 @@ final class GroupWriter {
 
     /**
      * Continues on a new connection. Commands that were sent on the broken one are looked up: the
-     * lock waits until its transaction has ended. Returns those that were not committed.
+     * lock waits until its transaction has ended. Returns the commands that were not committed.
      */
     List<Submission> open(Session session) throws SQLException {
         List<Submission> lost = new ArrayList<>();

@@ -422,7 +422,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
     }
 
     private void cycle(Session session) throws SQLException {
-        signal.drainPermits(); // those of finished work would only cause idle queries
+        signal.drainPermits(); // signals of finished work would only cause idle queries
         if (queue.isEmpty() && barriers.isEmpty() && !isHinted && !closed) {
             pause(poll);
         }

@@ -16,7 +16,7 @@ final class PendingBarriers {
     private final ConcurrentLinkedQueue<CompletableFuture<Void>> waiting =
             new ConcurrentLinkedQueue<>();
 
-    /** Those that the present look at the change log is for. */
+    /** Barriers that the current read of the change log completes. */
     private volatile List<CompletableFuture<Void>> begun = List.of();
 
     CompletionStage<Void> add() {

@@ -1,7 +1,7 @@
 package dev.pharos.server.storage.mysql;
 
 /**
- * What the first start after a restore does with a database that has other configurations than the
+ * Action of the first start after a restore on a database that has other configurations than the
  * backup.
  */
 public enum RestorePolicy {

@@ -54,8 +54,8 @@ final class SubmissionQueue {
     }
 
     /**
-     * Takes commands for one transaction, in which each changes another object. Those whose caller
-     * no longer waits are dropped, since he was told that nothing was done.
+     * Takes commands for one transaction, in which each changes another object. Commands whose
+     * caller no longer waits are dropped, since the caller was told that nothing was done.
      */
     synchronized List<Submission> take() {
         List<Submission> group = new ArrayList<>();

@@ -61,7 +61,7 @@ final class TableComparison {
     /**
      * Result.
      *
-     * @param missing what the node has, and the tables lack
+     * @param missing the items that the node has, and the tables lack
      * @param hasChanges whether the tables have anything new or different
      */
     record Differences(Set<Item> missing, boolean hasChanges) {}
