@@ -33,11 +33,6 @@ public record AccessView(
                     ImmutableTreeMap.empty(),
                     0);
 
-    /** Returns whether no command has been applied yet. */
-    public boolean isEmpty() {
-        return lastEntry == 0;
-    }
-
     /** Returns a copy with one more user, read from a snapshot. */
     public AccessView with(User user) {
         return new AccessView(

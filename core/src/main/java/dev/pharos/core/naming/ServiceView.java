@@ -34,18 +34,11 @@ public record ServiceView(
 
     /** Returns the instance at an address. Fails: {@code NotFound}. */
     public Instance require(Instance.Address address) {
-        return find(address)
-                .orElseThrow(
-                        () ->
-                                new FaultException(
-                                        new Fault.NotFound(
-                                                Topic.INSTANCE,
-                                                address.ip()
-                                                        + ":"
-                                                        + address.port()
-                                                        + " of "
-                                                        + address.cluster()
-                                                        + " in "
-                                                        + name.grouped())));
+        return find(address).orElseThrow(() -> missing(address));
+    }
+
+    private FaultException missing(Instance.Address at) {
+        String place = at.ip() + ":" + at.port() + " of " + at.cluster() + " in " + name.grouped();
+        return new FaultException(new Fault.NotFound(Topic.INSTANCE, place));
     }
 }

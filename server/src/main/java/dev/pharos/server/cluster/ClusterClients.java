@@ -15,6 +15,7 @@ import dev.pharos.server.spi.PeerLink.Topic;
 import dev.pharos.server.spi.StageFailures;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,6 +32,11 @@ import org.slf4j.LoggerFactory;
 public final class ClusterClients implements ClientDirectory {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Comparator<SubscribedClient> ORDER =
+            comparing((SubscribedClient one) -> one.client().ip())
+                    .thenComparingInt(one -> one.client().port())
+                    .thenComparing(one -> one.client().id())
+                    .thenComparing(SubscribedClient::clusters);
 
     private final ClientDirectory here;
     private final PeerLink link;
@@ -60,21 +66,8 @@ public final class ClusterClients implements ClientDirectory {
     /** Sorted, so that pages are the same whichever node is asked. */
     @Override
     public CompletionStage<List<SubscribedClient>> subscribers(ServiceName service) {
-        return ask(ClientQuery.SUBSCRIBERS, service)
-                .thenApply(
-                        each ->
-                                each.stream()
-                                        .flatMap(List::stream)
-                                        .distinct()
-                                        .sorted(
-                                                comparing(
-                                                                (SubscribedClient one) ->
-                                                                        one.client().ip())
-                                                        .thenComparingInt(
-                                                                one -> one.client().port())
-                                                        .thenComparing(one -> one.client().id())
-                                                        .thenComparing(SubscribedClient::clusters))
-                                        .toList());
+        return askAll(ClientQuery.SUBSCRIBERS, service)
+                .thenApply(all -> all.stream().distinct().sorted(ORDER).toList());
     }
 
     @Override
@@ -84,8 +77,7 @@ public final class ClusterClients implements ClientDirectory {
 
     @Override
     public CompletionStage<List<ListeningClient>> listeningClients(ConfigKey key) {
-        return ask(ClientQuery.LISTENING, key)
-                .thenApply(each -> each.stream().flatMap(List::stream).distinct().toList());
+        return askAll(ClientQuery.LISTENING, key).thenApply(ClusterClients::distinct);
     }
 
     @Override
@@ -95,8 +87,7 @@ public final class ClusterClients implements ClientDirectory {
 
     @Override
     public CompletionStage<List<NodeLoad>> loads() {
-        return ask(ClientQuery.LOADS, "")
-                .thenApply(each -> each.stream().flatMap(List::stream).toList());
+        return askAll(ClientQuery.LOADS, "");
     }
 
     @Override
@@ -107,32 +98,37 @@ public final class ClusterClients implements ClientDirectory {
 
     @Override
     public CompletionStage<List<Program>> programs(String search) {
-        return ask(ClientQuery.PROGRAMS, search)
-                .thenApply(each -> each.stream().flatMap(List::stream).distinct().toList());
+        return askAll(ClientQuery.PROGRAMS, search).thenApply(ClusterClients::distinct);
     }
 
     @Override
     public CompletionStage<List<ClientInterests>> interests(List<String> ips) {
-        return ask(ClientQuery.INTERESTS, ips)
-                .thenApply(each -> each.stream().flatMap(List::stream).toList());
+        return askAll(ClientQuery.INTERESTS, ips);
     }
 
     @Override
     public CompletionStage<List<PushReport>> pushes() {
-        return ask(ClientQuery.PUSHES, "")
-                .thenApply(each -> each.stream().flatMap(List::stream).toList());
+        return askAll(ClientQuery.PUSHES, "");
     }
 
     @Override
     public CompletionStage<List<NodeResources>> resources() {
-        return ask(ClientQuery.RESOURCES, "")
-                .thenApply(each -> each.stream().flatMap(List::stream).toList());
+        return askAll(ClientQuery.RESOURCES, "");
     }
 
     private static <K extends Comparable<K>> Map<K, String> joined(List<Map<K, String>> each) {
         Map<K, String> all = new TreeMap<>();
         each.forEach(all::putAll);
         return all;
+    }
+
+    private static <T> List<T> distinct(List<T> all) {
+        return all.stream().distinct().toList();
+    }
+
+    /** Returns the lists of all nodes as one. */
+    private <Q, T> CompletionStage<List<T>> askAll(ClientQuery<Q, List<T>> query, Q subject) {
+        return ask(query, subject).thenApply(each -> each.stream().flatMap(List::stream).toList());
     }
 
     /** Returns the answers of all nodes, this one's first. */

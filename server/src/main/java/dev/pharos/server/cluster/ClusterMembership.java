@@ -15,6 +15,7 @@ import dev.pharos.server.spi.ClusterView.RaftStatus;
 import dev.pharos.server.spi.FormationControl;
 import dev.pharos.server.spi.MemberLevels;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.StateMemoryLimits;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,9 +30,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -204,7 +202,7 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
 
     private void takePart(Stage stage) throws IOException {
         requestRound();
-        awaitFirstRound();
+        StageFailures.awaitQuietly(firstRound, timing.firstRoundTimeout());
         ClusterObservation observation = observe();
         ClusterFormation now = ClusterFormation.decide(observation);
         if (observation.findDuplicate().isPresent() || stage == Stage.NONE) {
@@ -216,15 +214,6 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
             case NONE -> formCluster();
             case FOUNDING -> group().bootstrap();
             case JOINING, MEMBER -> group().join();
-        }
-    }
-
-    private void awaitFirstRound() {
-        try {
-            firstRound.get(timing.firstRoundTimeout().toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException _) { // decide with what is known so far
         }
     }
 

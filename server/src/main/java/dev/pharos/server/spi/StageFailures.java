@@ -2,9 +2,13 @@ package dev.pharos.server.spi;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Unwraps failures of completion stages from the exceptions that {@code java.util.concurrent} puts
@@ -31,5 +35,20 @@ public final class StageFailures {
         return cause(failure) instanceof FaultException refused
                 ? Optional.of(refused.fault())
                 : Optional.empty();
+    }
+
+    /** Waits at most this long for a future to end, however it ends. Keeps an interrupt. */
+    public static void awaitQuietly(Future<?> future, Duration timeout) {
+        try {
+            future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException _) { // the caller goes on with what there is
+        }
+    }
+
+    /** Returns whether a request was refused with this type of fault. */
+    public static boolean is(Class<? extends Fault> type, Throwable failure) {
+        return fault(failure).filter(type::isInstance).isPresent();
     }
 }

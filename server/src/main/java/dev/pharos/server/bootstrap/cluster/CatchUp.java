@@ -4,12 +4,10 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.spi.CatchUpStatus;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.StageFailures;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Returns whether this node has caught up with the cluster's log since it started. Before that, its
@@ -66,14 +64,8 @@ public final class CatchUp implements CatchUpStatus {
      * cluster yet.
      */
     public void await(Duration timeout) {
-        if (!hasBegun()) {
-            return;
-        }
-        try {
-            filled.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException _) { // attempts continue in the background
+        if (hasBegun()) {
+            StageFailures.awaitQuietly(filled, timeout);
         }
     }
 

@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,13 +26,7 @@ record CommonAccountsFile(Path path) implements CommonAccounts {
 
     @Override
     public void save(AccessView accounts) throws IOException {
-        ConfigState.Snapshot noConfigs =
-                new ConfigState.Snapshot(
-                        new ConfigState.Snapshot.Counters(0, 0, 0),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        new TreeMap<>());
+        ConfigState.Snapshot noConfigs = new ConfigState().snapshot();
         NamingState.Snapshot noServices =
                 new NamingState.Snapshot(List.of(), NamingSettings.INITIAL);
         AccessView written = // a snapshot leaves out accounts without any change
@@ -44,11 +37,8 @@ record CommonAccountsFile(Path path) implements CommonAccounts {
                         false,
                         ImmutableTreeMap.empty(),
                         1);
-        new ChecksummedFile(path, KIND)
-                .replace(
-                        parts ->
-                                StateSnapshotCodec.write(
-                                        new StateSnapshot(noConfigs, noServices, written), parts));
+        StateSnapshot all = new StateSnapshot(noConfigs, noServices, written);
+        new ChecksummedFile(path, KIND).replace(parts -> StateSnapshotCodec.write(all, parts));
     }
 
     @Override

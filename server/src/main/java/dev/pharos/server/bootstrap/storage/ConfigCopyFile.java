@@ -30,12 +30,8 @@ record ConfigCopyFile(Path path, Path commonAccounts) implements LocalCopy {
     @Override
     public void save(Saved copy) throws IOException {
         NamingState.Snapshot none = new NamingState.Snapshot(List.of(), NamingSettings.INITIAL);
-        new ChecksummedFile(path, KIND)
-                .replace(
-                        parts ->
-                                StateSnapshotCodec.write(
-                                        new StateSnapshot(copy.state(), none, AccessView.EMPTY),
-                                        parts));
+        StateSnapshot all = new StateSnapshot(copy.state(), none, AccessView.EMPTY);
+        new ChecksummedFile(path, KIND).replace(parts -> StateSnapshotCodec.write(all, parts));
         // After the copy: a database that has a new id still accepts nodes that know the old one.
         if (databaseId() != copy.databaseId()) {
             AtomicFile.write(folder(), DATABASE_ID, Long.toString(copy.databaseId()));

@@ -27,16 +27,7 @@ public final class CommandBatchCodec {
         switch (command) {
             case ConfigCommand config -> ConfigCommandCodec.write(out, config);
             case PersistentCommand persistent -> PersistentCommandCodec.write(out, persistent);
-            default ->
-                    write(
-                            out,
-                            subjects.find(one -> one.subject().commands().isInstance(command))
-                                    .orElseThrow(
-                                            () ->
-                                                    new IllegalArgumentException(
-                                                            "no subject has the "
-                                                                    + command.getClass())),
-                            command);
+            default -> write(out, subjects.of(command), command);
         }
         return out.toBytes();
     }
@@ -113,13 +104,6 @@ public final class CommandBatchCodec {
         if (PersistentCommandCodec.knows(type)) {
             return PersistentCommandCodec.read(type, in);
         }
-        return subjects.find(one -> one.hasType(type))
-                .orElseThrow(
-                        () ->
-                                in.broken(
-                                        "a command of the unknown type "
-                                                + type
-                                                + " (a newer Pharos has written it)"))
-                .read(type, in);
+        return subjects.ofType(type, in).read(type, in);
     }
 }

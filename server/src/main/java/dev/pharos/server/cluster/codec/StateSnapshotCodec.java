@@ -9,6 +9,7 @@ import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.NamespaceDefinition;
+import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Invariant;
 import dev.pharos.core.naming.NamingSetting;
 import dev.pharos.core.naming.NamingSettings;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -126,19 +128,9 @@ public final class StateSnapshotCodec {
                 case SERVICE -> services.add(service(in));
                 case SETTING -> settings.put(PersistentCommandCodec.setting(in), in.text());
                 case LEVEL -> level = in.int32();
-                default -> add(codecOf(kind, in), kind, in);
+                default -> add(subjects.ofKind(kind, in), kind, in);
             }
             in.end();
-        }
-
-        private SubjectCodec<?, ?> codecOf(int kind, ByteReader in) {
-            return subjects.find(one -> one.hasKind(kind))
-                    .orElseThrow(
-                            () ->
-                                    in.broken(
-                                            "a part of the unknown kind "
-                                                    + kind
-                                                    + " (a newer Pharos has written it)"));
         }
 
         @SuppressWarnings("unchecked") // each view is stored under its subject
@@ -170,21 +162,20 @@ public final class StateSnapshotCodec {
     }
 
     private static ConfigView view(ByteReader in) {
-        var key = ConfigFields.key(in);
+        ConfigKey key = ConfigFields.key(in);
         long revision = in.int64();
-        return new ConfigView(
+        Optional<Configuration> formal = in.optional(one -> formal(key, one));
+        return new ConfigView(key, formal, in.each(StateSnapshotCodec::gray), revision);
+    }
+
+    private static Configuration formal(ConfigKey key, ByteReader in) {
+        return new Configuration(
                 key,
-                in.optional(
-                        formal ->
-                                new Configuration(
-                                        key,
-                                        formal.int64(),
-                                        ConfigCommandCodec.content(formal),
-                                        ConfigCommandCodec.metadata(formal),
-                                        stamp(formal),
-                                        stamp(formal))),
-                in.each(StateSnapshotCodec::gray),
-                revision);
+                in.int64(),
+                ConfigCommandCodec.content(in),
+                ConfigCommandCodec.metadata(in),
+                stamp(in),
+                stamp(in));
     }
 
     private static void formal(ByteWriter out, Configuration formal) {

@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.codec;
 
+import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Subject;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -12,6 +13,7 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
     public static final Subjects STANDARD = new Subjects(List.of(new AccessCodec()));
 
     private static final int NUMBERS = 256;
+    private static final String NEWER = " (a newer Pharos has written it)";
 
     /** Fails: {@code IllegalArgumentException} if two codecs have the same type or kind. */
     public Subjects {
@@ -39,10 +41,25 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
     /** Returns whether a part of a snapshot belongs to a secret subject. */
     public boolean isSecret(ByteBuffer part) {
         int kind = Byte.toUnsignedInt(part.get(part.position()));
-        return find(codec -> codec.hasKind(kind) && codec.isSecret()).isPresent();
+        return codecs.stream().anyMatch(codec -> codec.hasKind(kind) && codec.isSecret());
     }
 
-    Optional<SubjectCodec<?, ?>> find(Predicate<SubjectCodec<?, ?>> condition) {
+    SubjectCodec<?, ?> of(Command<?> command) {
+        return find(one -> one.subject().commands().isInstance(command))
+                .orElseThrow(() -> new IllegalArgumentException("no codec: " + command.getClass()));
+    }
+
+    SubjectCodec<?, ?> ofType(int type, ByteReader in) {
+        return find(one -> one.hasType(type))
+                .orElseThrow(() -> in.broken("a command of the unknown type " + type + NEWER));
+    }
+
+    SubjectCodec<?, ?> ofKind(int kind, ByteReader in) {
+        return find(one -> one.hasKind(kind))
+                .orElseThrow(() -> in.broken("a part of the unknown kind " + kind + NEWER));
+    }
+
+    private Optional<SubjectCodec<?, ?>> find(Predicate<SubjectCodec<?, ?>> condition) {
         return codecs.stream().filter(condition).findFirst();
     }
 }

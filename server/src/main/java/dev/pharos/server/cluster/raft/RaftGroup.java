@@ -101,27 +101,20 @@ final class RaftGroup implements ConsensusGroup {
     }
 
     private CompletionStage<Void> change(NodeId node, Change change, String outcome) {
-        CompletableFuture<Void> reply = new CompletableFuture<>();
         Optional<RaftMember> member = log.member();
         if (member.isEmpty() || !leaderTracker.leads()) {
-            reply.completeExceptionally(refused(node, outcome, "this node does not lead"));
-            return reply;
+            return CompletableFuture.failedStage(refused(node, outcome, "this node does not lead"));
         }
-        runtime.tasks()
-                .execute(
-                        () ->
-                                change.in(
-                                        member.get(),
-                                        node.value(),
-                                        status -> {
-                                            if (status.isOk()) {
-                                                reply.complete(null);
-                                            } else {
-                                                String reason = status.getErrorMsg();
-                                                reply.completeExceptionally(
-                                                        refused(node, outcome, reason));
-                                            }
-                                        }));
+        CompletableFuture<Void> reply = new CompletableFuture<>();
+        Closure done =
+                status -> {
+                    if (status.isOk()) {
+                        reply.complete(null);
+                    } else {
+                        reply.completeExceptionally(refused(node, outcome, status.getErrorMsg()));
+                    }
+                };
+        runtime.tasks().execute(() -> change.in(member.get(), node.value(), done));
         return reply;
     }
 

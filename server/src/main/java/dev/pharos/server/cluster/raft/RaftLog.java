@@ -24,6 +24,7 @@ import dev.pharos.server.spi.CommitHandler;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.PeerLink;
 import dev.pharos.server.spi.RaftControl;
+import dev.pharos.server.spi.StageFailures;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -33,10 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -53,7 +51,7 @@ import org.slf4j.LoggerFactory;
 public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     static final Fault STOPPING = new Fault.Unavailable("this node is stopping", "try another one");
 
-    private static final long DRAIN_MILLIS = 1000;
+    private static final Duration DRAIN = Duration.ofSeconds(1);
 
     /** Number of election timeouts after which a transfer of leadership counts as failed. */
     private static final long TRANSFER_TIMEOUTS = 2;
@@ -344,7 +342,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
             done.completeExceptionally(notTransferred("it is no member that could lead now"));
             return;
         }
-        await(another, TRANSFER_TIMEOUTS * settings.member().electionTimeout().toMillis());
+        Duration timeout = settings.member().electionTimeout().multipliedBy(TRANSFER_TIMEOUTS);
+        StageFailures.awaitQuietly(another, timeout);
         if (leaderTracker.leads()) {
             done.completeExceptionally(notTransferred("it did not take over in time"));
         } else {
@@ -372,7 +371,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     public void close() {
         availability.stopAccepting(STOPPING);
         if (!availability.isEnded() && !availability.isFull()) {
-            await(proposals.drained(), DRAIN_MILLIS);
+            StageFailures.awaitQuietly(proposals.drained(), DRAIN);
             transferLeadership();
         }
         var _ = end(STOPPING);
@@ -386,16 +385,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     private void transferLeadership() {
         CompletableFuture<Void> another = leaderTracker.nextLeader();
         if (leaderTracker.leads() && member().filter(RaftMember::transferLeadership).isPresent()) {
-            await(another, settings.member().electionTimeout().toMillis());
-        }
-    }
-
-    private static void await(CompletableFuture<Void> done, long millis) {
-        try {
-            done.get(millis, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException _) { // closing goes on
+            StageFailures.awaitQuietly(another, settings.member().electionTimeout());
         }
     }
 

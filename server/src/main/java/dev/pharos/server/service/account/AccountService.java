@@ -12,6 +12,7 @@ import dev.pharos.core.access.AccessCommand.RevokeRole;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.Permission;
 import dev.pharos.core.access.User;
+import dev.pharos.core.config.Author;
 import dev.pharos.core.model.AllowedCharacters;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -121,16 +123,7 @@ public final class AccountService {
             return OutcomeStages.refused(refusal.get());
         }
         String chosen = password.isEmpty() ? randomPassword() : password;
-        return hashed(chosen)
-                .thenCompose(
-                        hash ->
-                                writer.append(
-                                        caller,
-                                        new CreateFirstAdmin(
-                                                User.FIRST_ADMIN,
-                                                hash,
-                                                AccessWriter.author(caller),
-                                                writer.millis())))
+        return appendWithHash(caller, User.FIRST_ADMIN, chosen, CreateFirstAdmin::new)
                 .thenApply(
                         _ -> {
                             LOG.info(
@@ -177,16 +170,7 @@ public final class AccountService {
             return OutcomeStages.refused(
                     new Fault.FailedPrecondition("user", name, "it exists already"));
         }
-        return hashed(password)
-                .thenCompose(
-                        hash ->
-                                writer.append(
-                                        caller,
-                                        new CreateUser(
-                                                name,
-                                                hash,
-                                                AccessWriter.author(caller),
-                                                writer.millis())));
+        return appendWithHash(caller, name, password, CreateUser::new);
     }
 
     /** Changes a password; users may change their own. Tokens of the old one become invalid. */
@@ -208,20 +192,8 @@ public final class AccountService {
                         same ->
                                 same
                                         ? CompletableFuture.completedStage(null)
-                                        : replacePassword(caller, name, password));
-    }
-
-    private CompletionStage<Void> replacePassword(Caller caller, String name, String password) {
-        return hashed(password)
-                .thenCompose(
-                        hash ->
-                                append(
-                                        caller,
-                                        new ChangePassword(
-                                                name,
-                                                hash,
-                                                AccessWriter.author(caller),
-                                                writer.millis())));
+                                        : appendWithHash(
+                                                caller, name, password, ChangePassword::new));
     }
 
     /**
@@ -238,12 +210,7 @@ public final class AccountService {
                 user.get().isAdmin() && caller.user().equals(Caller.OPERATOR)
                         ? revokeRole(caller, User.ADMIN_ROLE, name)
                         : CompletableFuture.completedStage(null);
-        return ready.thenCompose(
-                _ ->
-                        append(
-                                caller,
-                                new RemoveUser(
-                                        name, AccessWriter.author(caller), writer.millis())));
+        return ready.thenCompose(_ -> append(caller, (by, at) -> new RemoveUser(name, by, at)));
     }
 
     /** Gives a role to a user. Only the owner of the data folder can make administrators. */
@@ -258,8 +225,7 @@ public final class AccountService {
                             "it cannot be granted here (pharos user add --admin, on the machine"
                                     + " of a node)"));
         }
-        return append(
-                caller, new GrantRole(role, user, AccessWriter.author(caller), writer.millis()));
+        return append(caller, (by, at) -> new GrantRole(role, user, by, at));
     }
 
     /** Takes a role from a user; an absent one is no fault. The last administrator keeps it. */
@@ -284,23 +250,18 @@ public final class AccountService {
     }
 
     private CompletionStage<Void> revokeRole(Caller caller, String role, Optional<String> user) {
-        access.requireAdmin(caller, "roles");
-        return append(
-                caller, new RevokeRole(role, user, AccessWriter.author(caller), writer.millis()));
+        return append(caller, (by, at) -> new RevokeRole(role, user, by, at));
     }
 
     public CompletionStage<Void> grant(Caller caller, Permission permission) {
         access.requireAdmin(caller, "permissions");
         check("resource", permission.resource(), RESOURCE_MAX);
         check("action", permission.action(), NAME_MAX);
-        return append(
-                caller,
-                new GrantPermission(permission, AccessWriter.author(caller), writer.millis()));
+        return append(caller, (by, at) -> new GrantPermission(permission, by, at));
     }
 
     /** Removes a permission in all its spellings; an absent one is no fault. */
     public CompletionStage<Void> revoke(Caller caller, Permission permission) {
-        access.requireAdmin(caller, "permissions");
         CompletionStage<Void> revoked = revokeAsWritten(caller, permission);
         for (Permission other : permission.spellings()) {
             if (!other.equals(permission) && view().permissions().get(other).isPresent()) {
@@ -311,9 +272,7 @@ public final class AccountService {
     }
 
     private CompletionStage<Void> revokeAsWritten(Caller caller, Permission permission) {
-        return append(
-                caller,
-                new RevokePermission(permission, AccessWriter.author(caller), writer.millis()));
+        return append(caller, (by, at) -> new RevokePermission(permission, by, at));
     }
 
     /** Returns all users by name. */
@@ -360,8 +319,20 @@ public final class AccountService {
         return accounts.view();
     }
 
-    private CompletionStage<Void> append(Caller caller, AccessCommand command) {
-        return writer.append(caller, command);
+    /** {@code command} gets the author and the time. */
+    private CompletionStage<Void> append(
+            Caller caller, BiFunction<Author, Long, AccessCommand> command) {
+        return writer.append(caller, command.apply(AccessWriter.author(caller), writer.millis()));
+    }
+
+    private CompletionStage<Void> appendWithHash(
+            Caller caller, String name, String password, WithHash command) {
+        return hashed(password)
+                .thenCompose(hash -> append(caller, (by, at) -> command.of(name, hash, by, at)));
+    }
+
+    private interface WithHash {
+        AccessCommand of(String name, String passwordHash, Author author, long atMillis);
     }
 
     private CompletionStage<String> hashed(String password) {

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds configurations as people search for them: by parts of their texts, in upper or lower case,
@@ -71,17 +72,7 @@ public final class ConfigListService {
                         .filter(key -> key.namespace().equals(filter.namespace()))
                         .distinct()
                         .filter(keys(filter))
-                        .filter(
-                                key ->
-                                        stateMachine
-                                                .find(key)
-                                                .flatMap(view -> view.value().formal())
-                                                .isEmpty())
-                        .flatMap(
-                                key ->
-                                        stateMachine.history(key).stream()
-                                                .filter(row -> row.gray().isEmpty())
-                                                .limit(1))
+                        .flatMap(this::removal)
                         .sorted(Comparator.comparingLong(HistoryRow::number).reversed())
                         .toList();
         return access.readable(
@@ -111,5 +102,12 @@ public final class ConfigListService {
         Predicate<String> fits =
                 part.contains("*") ? new LikePattern(part)::matches : text -> text.contains(part);
         return text -> fits.test(text.toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns the newest row of the formal version, if that is removed. */
+    private Stream<HistoryRow> removal(ConfigKey key) {
+        return stateMachine.find(key).flatMap(view -> view.value().formal()).isPresent()
+                ? Stream.empty()
+                : stateMachine.history(key).stream().filter(row -> row.gray().isEmpty()).limit(1);
     }
 }

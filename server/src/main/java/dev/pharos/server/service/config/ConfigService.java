@@ -1,5 +1,7 @@
 package dev.pharos.server.service.config;
 
+import static dev.pharos.server.service.config.McpNameTag.withoutServerName;
+
 import dev.pharos.core.access.Action;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.config.ConfigCommand.Publish;
@@ -71,36 +73,33 @@ public final class ConfigService {
     /** Publishes the formal version, or a gray release if the request has a rule for one. */
     public CompletionStage<Void> publish(Caller caller, PublishRequest request) {
         writer.access().requireWrite(caller, request.key());
+        ConfigKey key = request.key();
+        String text = request.text();
         Optional<Fault> fault =
                 validator
-                        .key(request.key())
+                        .key(key)
                         .or(
                                 () ->
                                         request.acceptsBlank()
-                                                ? validator.contentSize(request.text())
-                                                : validator.content(request.text()))
-                        .or(() -> request.gray().flatMap(rule -> check(request.key(), rule)))
-                        .or(
-                                () ->
-                                        validator.metadata(
-                                                McpNameTag.withoutServerName(request.metadata())));
+                                                ? validator.contentSize(text)
+                                                : validator.content(text))
+                        .or(() -> request.gray().flatMap(rule -> check(key, rule)))
+                        .or(() -> validator.metadata(withoutServerName(request.metadata())));
         if (fault.isPresent()) {
             return OutcomeStages.refused(fault.get());
         }
         boolean isNamed = !request.user().isEmpty() && writer.access().isAdmin(caller);
         String user = isNamed ? request.user() : caller.user();
-        CompletionStage<Void> published =
-                writer.append(
-                        caller,
-                        new Publish(
-                                request.key(),
-                                ConfigContent.of(
-                                        request.text(), type(request), request.encryptedKey()),
-                                request.metadata(),
-                                request.gray(),
-                                request.expected(),
-                                new Author(user, caller.ip()),
-                                runtime.millis()));
+        Publish publish =
+                new Publish(
+                        key,
+                        ConfigContent.of(text, type(request), request.encryptedKey()),
+                        request.metadata(),
+                        request.gray(),
+                        request.expected(),
+                        new Author(user, caller.ip()),
+                        runtime.millis());
+        CompletionStage<Void> published = writer.append(caller, publish);
         return request.expected().isEmpty() || isReadable(caller, request.key())
                 ? published
                 : published.exceptionallyCompose(ConfigService::withoutFoundMd5);
@@ -171,9 +170,7 @@ public final class ConfigService {
         return removeGray(caller, key, grayName(key, tag))
                 .exceptionallyCompose(
                         failure ->
-                                StageFailures.fault(failure)
-                                                .filter(Fault.NotFound.class::isInstance)
-                                                .isPresent()
+                                StageFailures.is(Fault.NotFound.class, failure)
                                         ? CompletableFuture.completedStage(null)
                                         : CompletableFuture.failedStage(failure));
     }

@@ -45,11 +45,9 @@ public final class ConfigVersionService {
 
     /** Returns content and metadata in a history row. Blocks. Fails: {@code NotFound}, thrown. */
     public HistoryRow.Body version(Caller caller, ConfigKey key, long row) {
+        Fault missing = new Fault.NotFound("history row", Long.toString(row));
         return configs.historyRow(caller, key, row)
-                .orElseThrow(
-                        () ->
-                                new FaultException(
-                                        new Fault.NotFound("history row", Long.toString(row))))
+                .orElseThrow(() -> new FaultException(missing))
                 .body();
     }
 
@@ -67,34 +65,34 @@ public final class ConfigVersionService {
             Optional<Expected> expected) {
         return configs.catchUp()
                 .thenCompose(
-                        _ -> {
-                            Optional<ConfigView> view =
-                                    configs.find(caller, key).map(EncodedValue::value);
-                            Optional<Configuration> current = view.flatMap(ConfigView::formal);
-                            ConfigContent content =
-                                    current.map(Configuration::content)
-                                            .orElseGet(() -> ConfigContent.of("", "", ""));
-                            ConfigMetadata metadata =
-                                    current.map(Configuration::metadata)
-                                            .or(() -> former.map(HistoryRow.Body::metadata))
-                                            .orElse(ConfigMetadata.NONE);
-                            String text = edit.text().orElse(content.text());
-                            Expected read =
-                                    current.isEmpty()
-                                            ? Expected.NOTHING
-                                            : new Expected(content.md5(), true);
-                            return configs.publish(
-                                    caller,
-                                    new PublishRequest(
-                                            key,
-                                            text,
-                                            edit.type().orElse(content.type()),
-                                            dataKey(text, former, view),
-                                            edited(metadata, edit),
-                                            Optional.empty(),
-                                            Optional.of(expected.orElse(read)),
-                                            ""));
-                        });
+                        _ -> configs.publish(caller, request(caller, key, edit, former, expected)));
+    }
+
+    private PublishRequest request(
+            Caller caller,
+            ConfigKey key,
+            Edit edit,
+            Optional<HistoryRow.Body> former,
+            Optional<Expected> expected) {
+        Optional<ConfigView> view = configs.find(caller, key).map(EncodedValue::value);
+        Optional<Configuration> current = view.flatMap(ConfigView::formal);
+        ConfigContent content =
+                current.map(Configuration::content).orElseGet(() -> ConfigContent.of("", "", ""));
+        ConfigMetadata metadata =
+                current.map(Configuration::metadata)
+                        .or(() -> former.map(HistoryRow.Body::metadata))
+                        .orElse(ConfigMetadata.NONE);
+        String text = edit.text().orElse(content.text());
+        Expected read = current.isEmpty() ? Expected.NOTHING : new Expected(content.md5(), true);
+        return new PublishRequest(
+                key,
+                text,
+                edit.type().orElse(content.type()),
+                dataKey(text, former, view),
+                edited(metadata, edit),
+                Optional.empty(),
+                Optional.of(expected.orElse(read)),
+                "");
     }
 
     /** Returns the key of an encrypted text: that of the version which has this text. */

@@ -65,18 +65,12 @@ final class McpEndpointService {
         ServiceDefinition definition =
                 ServiceDefinition.DEFAULT.withClusters(
                         new TreeMap<>(Map.of(UNCHECKED.name(), UNCHECKED)));
-        List<Instance> former = given(service);
+        List<Instance> former =
+                given(service).stream().filter(one -> !one.address().equals(address)).toList();
         return catalog.create(caller, service, definition)
                 .exceptionallyCompose(_ -> catalog.updateCluster(caller, service, UNCHECKED))
                 .thenCompose(_ -> instances.register(caller, service, instance))
-                .thenCompose(
-                        _ ->
-                                deregister(
-                                        caller,
-                                        service,
-                                        former.stream()
-                                                .filter(one -> !one.address().equals(address))
-                                                .toList()));
+                .thenCompose(_ -> deregister(caller, service, former));
     }
 
     /** Registers the address of a client, for as long as its connection lasts. */

@@ -142,20 +142,7 @@ public final class McpService {
      */
     public CompletionStage<String> create(
             Caller caller, Namespace namespace, Publication publication) {
-        return configs.catchUp()
-                .thenCompose(
-                        _ -> {
-                            String name = publication.specification().name();
-                            String number = publication.specification().number();
-                            Optional<McpServer> known =
-                                    find(caller, Reference.named(namespace, name));
-                            boolean isOther =
-                                    known.isPresent() && known.get().version(number).isEmpty();
-                            return isOther
-                                    ? refused(
-                                            Topic.MCP_SERVER, name, "it exists; update it instead")
-                                    : release(caller, namespace, known, publication);
-                        });
+        return configs.catchUp().thenCompose(_ -> release(caller, namespace, publication, true));
     }
 
     /**
@@ -166,23 +153,16 @@ public final class McpService {
      */
     public CompletionStage<String> release(
             Caller caller, Namespace namespace, Publication publication) {
-        String name = publication.specification().name();
-        return configs.catchUp()
-                .thenCompose(
-                        _ ->
-                                release(
-                                        caller,
-                                        namespace,
-                                        find(caller, Reference.named(namespace, name)),
-                                        publication));
+        return configs.catchUp().thenCompose(_ -> release(caller, namespace, publication, false));
     }
 
     private CompletionStage<String> release(
-            Caller caller,
-            Namespace namespace,
-            Optional<McpServer> known,
-            Publication publication) {
+            Caller caller, Namespace namespace, Publication publication, boolean isNew) {
         McpSpecification released = publication.specification();
+        Optional<McpServer> known = find(caller, Reference.named(namespace, released.name()));
+        if (isNew && known.isPresent() && known.get().version(released.number()).isEmpty()) {
+            return refused(Topic.MCP_SERVER, released.name(), "it exists; update it instead");
+        }
         String id =
                 known.map(McpServer::id)
                         .or(publication::id)
@@ -204,28 +184,17 @@ public final class McpService {
     public CompletionStage<Void> update(
             Caller caller, Reference reference, Publication publication, boolean isLatest) {
         return configs.catchUp()
-                .thenCompose(
-                        _ ->
-                                writer.publish(
-                                        update(
-                                                caller,
-                                                reference.namespace(),
-                                                require(caller, reference),
-                                                publication,
-                                                isLatest)));
+                .thenCompose(_ -> writer.publish(change(caller, reference, publication, isLatest)));
     }
 
-    private static Change update(
-            Caller caller,
-            Namespace namespace,
-            McpServer server,
-            Publication publication,
-            boolean isLatest) {
+    private Change change(
+            Caller caller, Reference reference, Publication publication, boolean isLatest) {
+        McpServer server = require(caller, reference);
         McpSpecification sent = publication.specification();
         if (!sent.name().equals(server.name())) {
             throw new FaultException(new Fault.Invalid("name", sent.name(), server.name()));
         }
-        VersionKey key = new VersionKey(namespace, server.id(), sent.number());
+        VersionKey key = new VersionKey(reference.namespace(), server.id(), sent.number());
         boolean isListed = server.version(sent.number()).isPresent();
         return publication.as(caller, key, isListed, isLatest);
     }
@@ -272,13 +241,7 @@ public final class McpService {
     }
 
     private CompletionStage<Void> removeAll(Caller caller, Reference reference, McpServer server) {
-        List<VersionKey> versions =
-                server.versions().stream()
-                        .map(
-                                one ->
-                                        new VersionKey(
-                                                reference.namespace(), server.id(), one.number()))
-                        .toList();
+        List<VersionKey> versions = keys(reference, server);
         versions.forEach(key -> writer.requireWrite(caller, key));
         CompletionStage<Void> done =
                 store.changeList(caller, versions.getFirst(), _ -> Optional.empty());
@@ -310,26 +273,26 @@ public final class McpService {
     /** Deregisters the address of a client for all versions; no effect if it is not registered. */
     public CompletionStage<Void> deregister(
             Connection connection, Reference reference, Instance.Address address) {
+        Caller caller = connection.caller();
+        ClientId client = connection.id();
         CompletionStage<Void> done = CompletableFuture.completedStage(null);
-        Optional<McpServer> server = find(connection.caller(), reference);
-        for (McpServer.Version version : server.map(McpServer::versions).orElse(List.of())) {
-            VersionKey key =
-                    new VersionKey(reference.namespace(), server.get().id(), version.number());
-            Optional<Endpoints> offered =
-                    store.specification(connection.caller(), key)
-                            .flatMap(McpSpecification::endpoints);
-            if (offered.isPresent()) {
+        Optional<McpServer> server = find(caller, reference);
+        for (VersionKey key : server.map(one -> keys(reference, one)).orElse(List.of())) {
+            Optional<Endpoints> at =
+                    store.specification(caller, key).flatMap(McpSpecification::endpoints);
+            if (at.isPresent()) {
                 done =
                         done.thenCompose(
-                                _ ->
-                                        endpoints.deregister(
-                                                connection.caller(),
-                                                connection.id(),
-                                                offered.get(),
-                                                address));
+                                _ -> endpoints.deregister(caller, client, at.get(), address));
             }
         }
         return done;
+    }
+
+    private static List<VersionKey> keys(Reference reference, McpServer server) {
+        return server.versions().stream()
+                .map(one -> new VersionKey(reference.namespace(), server.id(), one.number()))
+                .toList();
     }
 
     private McpServer require(Caller caller, Reference reference) {

@@ -203,19 +203,15 @@ final class McpStore {
     /** Removes description, tools and resources of a version. */
     CompletionStage<Void> remove(
             Caller caller, VersionKey key, Optional<McpSpecification> removed) {
+        ConfigKey tools =
+                removed.flatMap(McpSpecification::toolsId).map(key::tools).orElseGet(key::tools);
         Optional<ConfigKey> resources =
                 removed.flatMap(McpSpecification::resourcesId).map(key::resources);
-        return configs.remove(
-                        caller,
-                        removed.flatMap(McpSpecification::toolsId)
-                                .map(key::tools)
-                                .orElseGet(key::tools))
-                .thenCompose(
-                        _ ->
-                                resources.isPresent()
-                                        ? configs.remove(caller, resources.get())
-                                        : CompletableFuture.completedStage(null))
-                .thenCompose(_ -> configs.remove(caller, key.description()));
+        CompletionStage<Void> done = configs.remove(caller, tools);
+        if (resources.isPresent()) {
+            done = done.thenCompose(_ -> configs.remove(caller, resources.get()));
+        }
+        return done.thenCompose(_ -> configs.remove(caller, key.description()));
     }
 
     private static CompletionStage<Void> repeat(
@@ -223,12 +219,8 @@ final class McpStore {
         return write.get()
                 .exceptionallyCompose(
                         failure ->
-                                attempts > 1 && isConflict(failure)
+                                attempts > 1 && StageFailures.is(Fault.Conflict.class, failure)
                                         ? repeat(attempts - 1, write)
                                         : CompletableFuture.failedStage(failure));
-    }
-
-    static boolean isConflict(Throwable failure) {
-        return StageFailures.fault(failure).filter(Fault.Conflict.class::isInstance).isPresent();
     }
 }

@@ -5,6 +5,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.OutcomeStages;
@@ -85,7 +86,7 @@ final class McpVersionWriter {
         return store.putDescription(change.caller(), change.key(), complete, before)
                 .exceptionallyCompose(
                         failure ->
-                                McpStore.isConflict(failure)
+                                StageFailures.is(Fault.Conflict.class, failure)
                                         ? OutcomeStages.refused(busy(change))
                                         : CompletableFuture.failedStage(failure))
                 .thenCompose(
@@ -125,34 +126,19 @@ final class McpVersionWriter {
     private CompletionStage<Void> publishRest(
             Change change, McpSpecification complete, String md5) {
         Caller caller = change.caller();
-
+        VersionKey key = change.key();
         CompletionStage<Void> done =
-                putPart(change, change.key().tools(), change.tools(), md5)
+                putPart(change, key.tools(), change.tools(), md5)
                         .thenCompose(
-                                _ ->
-                                        putPart(
-                                                change,
-                                                change.key().resources(),
-                                                change.resources(),
-                                                md5));
+                                _ -> putPart(change, key.resources(), change.resources(), md5));
         if (complete.endpoints().isPresent() && change.address().isPresent()) {
+            ServiceName service = complete.endpoints().get().service();
             done =
                     done.thenCompose(
-                            _ ->
-                                    endpoints.replace(
-                                            caller,
-                                            complete.endpoints().get().service(),
-                                            change.address().get()));
+                            _ -> endpoints.replace(caller, service, change.address().get()));
         }
         return done.thenCompose(
-                _ ->
-                        store.changeList(
-                                caller,
-                                change.key(),
-                                known -> {
-                                    requireOwn(change, md5);
-                                    return Optional.of(enlist(change, complete, known));
-                                }));
+                _ -> store.changeList(caller, key, known -> enlist(change, complete, md5, known)));
     }
 
     private CompletionStage<Void> putPart(
@@ -180,11 +166,12 @@ final class McpVersionWriter {
         }
     }
 
-    private static McpServer enlist(
-            Change change, McpSpecification complete, Optional<McpServer> known) {
+    private Optional<McpServer> enlist(
+            Change change, McpSpecification complete, String md5, Optional<McpServer> known) {
+        requireOwn(change, md5);
         requireName(known, complete.name());
         return known.map(server -> server.with(complete, change.isLatest()))
-                .orElseGet(() -> McpServer.of(change.key().id(), complete));
+                .or(() -> Optional.of(McpServer.of(change.key().id(), complete)));
     }
 
     /**

@@ -318,17 +318,14 @@ public final class InstanceService {
         if (ignoresDisconnects) {
             return;
         }
-        var _ =
-                writer.append(new Disconnect(connection, runtime.steadyMillis()))
-                        .whenComplete(
-                                (_, failure) -> {
-                                    if (failure != null) {
-                                        runtime.after(
-                                                DISCONNECT_RETRY_DELAY,
-                                                runtime.tasks(),
-                                                () -> disconnect(connection));
-                                    }
-                                });
+        CompletionStage<Void> done =
+                writer.append(new Disconnect(connection, runtime.steadyMillis()));
+        done.exceptionally(
+                _ -> {
+                    runtime.after(
+                            DISCONNECT_RETRY_DELAY, runtime.tasks(), () -> disconnect(connection));
+                    return null;
+                });
     }
 
     /**
@@ -357,15 +354,9 @@ public final class InstanceService {
      */
     private static Optional<Instance> findRenewed(
             EncodedValue<ServiceView> view, HeartbeatRequest heartbeat) {
-        return view.value()
-                .find(heartbeat.address())
-                .or(
-                        () ->
-                                view.value()
-                                        .instances()
-                                        .findEphemeral(
-                                                heartbeat.address().ip(),
-                                                heartbeat.address().port()));
+        Instance.Address at = heartbeat.address();
+        ServiceView service = view.value();
+        return service.find(at).or(() -> service.instances().findEphemeral(at.ip(), at.port()));
     }
 
     void requireRead(Caller caller, ServiceName service) {
@@ -417,23 +408,16 @@ public final class InstanceService {
      */
     public ServiceList query(Caller caller, ServiceName service, String clusters) {
         writer.access().requireRead(caller, service);
-        Optional<Fault> fault =
+        Optional<Fault> ofClusters =
                 validator
-                        .service(service)
-                        .or(
-                                () ->
-                                        validator
-                                                .clusterList(clusters)
-                                                .filter(f -> caller.isSdk() || !isInvalid(f)));
+                        .clusterList(clusters)
+                        .filter(one -> caller.isSdk() || !(one instanceof Fault.Invalid));
+        Optional<Fault> fault = validator.service(service).or(() -> ofClusters);
         if (fault.isPresent()) {
             throw new FaultException(fault.get());
         }
         var _ = view(service);
         return list(service);
-    }
-
-    private static boolean isInvalid(Fault fault) {
-        return fault instanceof Fault.Invalid;
     }
 
     /** Returns the current view; empty if the service does not exist. Fails: as {@link #view}. */

@@ -272,12 +272,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         scanner.close();
         purger.close();
         signal.release();
-        try {
-            ended.get(CLOSE_MAX.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException _) { // the database hangs
-        }
+        StageFailures.awaitQuietly(ended, CLOSE_MAX);
         refuse(STOPPING);
         writer.refuseUnsent(STOPPING);
         writer.giveUp(Duration.ZERO, runtime.nanos());
