@@ -16,12 +16,16 @@ import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
@@ -321,11 +325,19 @@ public final class NodeClient {
         return base.startsWith("https:");
     }
 
+    private static boolean isUntrusted(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(
+                        one ->
+                                one instanceof CertPathBuilderException
+                                        || one instanceof CertPathValidatorException);
+    }
+
     /** Returns why TLS has failed, and what helps. */
     private static String refusal(IOException e) {
         String reason = String.valueOf(e.getMessage());
         String remedy;
-        if (reason.contains("PKIX") || reason.contains("unable to find valid certification")) {
+        if (isUntrusted(e)) {
             reason = "its certificate is not trusted";
             remedy = "expected: the certificates that have signed it, in --cacert FILE";
         } else if (reason.contains("fatal alert")) {
