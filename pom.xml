@@ -51,6 +51,7 @@
         <archunit.version>1.5.0</archunit.version>
         <assertj.version>3.27.7</assertj.version>
         <awaitility.version>4.3.0</awaitility.version>
+        <jazzer.version>0.30.0</jazzer.version>
         <junit.version>6.1.3</junit.version>
         <!-- Version that the Raft library uses; for tests that compare its log with ours. -->
         <rocksdb.version>8.8.1</rocksdb.version>
@@ -222,6 +223,11 @@
                 <groupId>ch.qos.logback</groupId>
                 <artifactId>logback-classic</artifactId>
                 <version>${logback.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.code-intelligence</groupId>
+                <artifactId>jazzer</artifactId>
+                <version>${jazzer.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.tngtech.archunit</groupId>
