@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public final class IpAddressParser {
     private static final Pattern V4 =
             Pattern.compile("([0-9]{1,3}(?:[.][0-9]{1,3}){3})(?::[0-9]+)?");
-    private static final Pattern V6 = Pattern.compile("([0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*)");
+    private static final Pattern V6 = Pattern.compile("([0-9A-Fa-f.]*:[0-9A-Fa-f:.]*)");
     private static final Pattern V6_WITH_PORT = Pattern.compile("\\[([0-9A-Fa-f:.]+)](?::[0-9]+)?");
 
     private IpAddressParser() {}

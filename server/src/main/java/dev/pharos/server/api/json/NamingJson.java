@@ -8,11 +8,13 @@ import dev.pharos.core.naming.ServiceDefinition.Selector;
 import dev.pharos.core.naming.ServiceView;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -84,7 +86,7 @@ public final class NamingJson {
     }
 
     private static List<String> labels(String expression) {
-        List<String> labels = new ArrayList<>();
+        Set<String> labels = new LinkedHashSet<>();
         for (String term : expression.split("&", -1)) {
             Matcher label = LABEL.matcher(term.strip());
             if (!label.matches() || !label.group(1).equals(label.group(2))) {
@@ -94,11 +96,9 @@ public final class NamingJson {
                                 expression,
                                 "CONSUMER.label.X = PROVIDER.label.X, joined by &"));
             }
-            if (!labels.contains(label.group(1))) {
-                labels.add(label.group(1));
-            }
+            labels.add(label.group(1));
         }
-        return labels;
+        return List.copyOf(labels);
     }
 
     /** An unknown type means no health check (golden 12/cl-upd-unknown-type). */
