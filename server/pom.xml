@@ -144,7 +144,7 @@
                     <properties>
                         <configurationParameters>junit.jupiter.extensions.autodetection.enabled = true</configurationParameters>
                     </properties>
-                    <forkCount>4</forkCount>
+                    <forkCount>6</forkCount>
                     <!-- starts the slow tests of the package cluster early -->
                     <runOrder>alphabetical</runOrder>
                 </configuration>

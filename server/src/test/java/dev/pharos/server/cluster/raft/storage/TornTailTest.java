@@ -18,7 +18,9 @@ import org.slf4j.LoggerFactory;
 
 /** A torn tail is cut; a synced record that is missing is noticed. */
 final class TornTailTest {
-    private static final SegmentLogSettings SETTINGS = new SegmentLogSettings(1 << 20);
+    /** Small, because each of thousands of openings scans the zeros ahead of the records. */
+    private static final SegmentLogSettings SETTINGS = new SegmentLogSettings(8 << 10);
+
     private static final String FILE = "000000001-000000000000000001.log";
     private static final int FIRST = SegmentName.HEADER_BYTES;
     private static final int SECOND = FIRST + RecordHeader.BYTES + "first".length();
