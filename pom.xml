@@ -396,7 +396,6 @@
                             <version>${google-java-format.version}</version>
                             <style>AOSP</style>
                         </googleJavaFormat>
-                        <removeUnusedImports />
                     </java>
                 </configuration>
                 <executions>

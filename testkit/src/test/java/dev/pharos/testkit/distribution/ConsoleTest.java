@@ -26,17 +26,27 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * The web console: its sources are checked, and a Chromium uses it at nodes of the distribution.
  * The steps in the browser are in {@code console/tests}.
  */
+@Execution(ExecutionMode.CONCURRENT)
 @Order(1)
 final class ConsoleTest {
     private static final Path CONSOLE = Repository.top().resolve("console");
     private static final int TIMEOUT_MINUTES = 18;
+    private static final String FIND_BROWSER =
+            "command -v chromium-headless-shell || command -v chromium || command -v google-chrome";
 
     @Test
+    @DisabledIfSystemProperty(
+            named = "console.checked",
+            matches = "true",
+            disabledReason = "has passed in .ci/run, beside the compiler")
     void sourcesPassTheirChecks() throws Exception {
         assumeThat(CONSOLE.resolve("node_modules")).as("the console was built").exists();
         run(Map.of(), List.of("npm", "run", "check"));
@@ -44,20 +54,22 @@ final class ConsoleTest {
     }
 
     @Test
-    void worksInABrowser() throws Exception {
-        // The first file begins with a node that has nothing; the others have a namespace each.
-        browseAtOneNode(
-                "console",
-                List.of(List.of("node"), List.of("namespaces", "editing", "versions", "services")));
+    void worksFromTheFirstVisit() throws Exception {
+        browseAtOneNode("console", "node");
+    }
+
+    @Test
+    void editsConfigurationsAndServices() throws Exception {
+        browseAtOneNode("console-edits", "namespaces", "editing", "versions", "services");
     }
 
     @Test
     @Tag("all")
     void worksForManyUsersAndTabs() throws Exception {
-        browseAtOneNode("console-users", List.of(List.of("access", "transfers", "tabs")));
+        browseAtOneNode("console-users", "access", "transfers", "tabs");
     }
 
-    private static void browseAtOneNode(String folder, List<List<String>> runs) throws Exception {
+    private static void browseAtOneNode(String folder, String... names) throws Exception {
         requireBrowser();
         UnpackedDistribution home =
                 UnpackedDistribution.into(Path.of("target", folder).toAbsolutePath());
@@ -65,9 +77,7 @@ final class ConsoleTest {
         configure(home, "server.port=" + port, "pharos.auth.first-admin=false");
         start(home);
         try {
-            for (List<String> names : runs) {
-                browse(describe(home, port), Map.of(), names);
-            }
+            browse(describe(home, port), Map.of(), List.of(names));
         } finally {
             home.script(Map.of(), "shutdown.sh");
         }
@@ -163,8 +173,7 @@ final class ConsoleTest {
 
     private static void requireBrowser() throws IOException {
         assumeThat(CONSOLE.resolve("dist/index.html")).as("the console was built").exists();
-        Process search =
-                new ProcessBuilder("sh", "-c", "command -v chromium google-chrome").start();
+        Process search = new ProcessBuilder("sh", "-c", FIND_BROWSER).start();
         assumeThat(search.inputReader().readLine()).as("Chromium on the PATH").isNotNull();
     }
 
