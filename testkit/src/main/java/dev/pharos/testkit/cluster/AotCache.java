@@ -17,7 +17,7 @@ import org.awaitility.Awaitility;
  * The first node that a test run starts waits until another one has created it.
  */
 final class AotCache {
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final List<String> QUIET = List.of("-Xlog:aot*=off", "-Xlog:cds*=off");
     private static final List<String> FLAGS = make();
 
@@ -48,27 +48,54 @@ final class AotCache {
         }
     }
 
+    /** Runs a node in cluster mode, which also loads all classes of a standalone node. */
     private static void learn(Path folder, Path cache) throws IOException {
         Path output = folder.resolve("node.log");
+        int port = FreePorts.forNode();
         List<String> flags = with("-XX:AOTCacheOutput=" + cache);
+        List<String> command = NodeProcess.command(ServerBuild.current(), flags, port, folder);
+        command.add("--set=nacos.standalone=false");
+        command.add("--set=nacos.member.list=127.0.0.1:" + port);
         Process node =
-                new ProcessBuilder(
-                                NodeProcess.command(
-                                        ServerBuild.current(), flags, FreePorts.forNode(), folder))
+                new ProcessBuilder(command)
                         .redirectErrorStream(true)
                         .redirectOutput(output.toFile())
                         .start();
-        Awaitility.await("node that creates the class cache")
-                .pollInSameThread() // another thread would wait for the end of this initializer
-                .atMost(PATIENCE)
-                // The last thing that a start does: a JVM that still works at its end may crash.
-                .until(
-                        () ->
-                                !node.isAlive()
-                                        || Files.readString(output).contains("administrator: "));
+        try {
+            Awaitility.await("node that creates the class cache")
+                    .pollInSameThread() // another thread would wait for the end of this initializer
+                    .atMost(TIMEOUT)
+                    // The last step of a start: a JVM that still works at its end may crash.
+                    .until(
+                            () ->
+                                    !node.isAlive()
+                                            || Files.readString(output)
+                                                    .contains("administrator: "));
+            if (node.isAlive()) {
+                exercise(port);
+            }
+        } finally {
+            stop(node);
+        }
+    }
+
+    /** Sends the requests that most tests begin with, so that the cache has their classes too. */
+    private static void exercise(int port) {
+        try (Curl curl = new Curl("127.0.0.1:" + port)) {
+            String[] instance = {"serviceName", "s", "ip", "127.0.0.1", "port", "1"};
+            for (String method : List.of("POST", "GET", "DELETE")) {
+                curl.send(method, "/v1/ns/instance", instance);
+                curl.send(method, "/v1/cs/configs", "dataId", "d", "group", "g", "content", "c");
+            }
+            curl.send("GET", "/v1/ns/instance/list", "serviceName", "s");
+            curl.send("GET", "/v1/ns/raft/state");
+        }
+    }
+
+    private static void stop(Process node) {
         node.destroy();
         try {
-            if (!node.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+            if (!node.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 node.destroyForcibly();
             }
         } catch (InterruptedException interrupted) {

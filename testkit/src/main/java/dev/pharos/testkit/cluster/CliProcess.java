@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 /** Runs the {@code pharos} command line as a process of its own. */
 public final class CliProcess {
     private static final String MAIN = "dev.pharos.server.cli.CliMain";
-    private static final int PATIENCE_SECONDS = 300;
+    private static final int TIMEOUT_SECONDS = 300;
 
     private CliProcess() {}
 
@@ -34,7 +34,7 @@ public final class CliProcess {
                             .redirectErrorStream(true)
                             .redirectOutput(output.toFile())
                             .start();
-            if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new AssertionError("no end of pharos " + String.join(" ", words));
             }
