@@ -7,7 +7,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** nacos 2.6.3 of npm: HTTP and UDP. */
 @UnderTest(ClientRelease.NPM)
-@ResourceLock("clients, first lane")
+@ResourceLock("clients, third lane")
 @Order(1)
 final class NpmClientIT implements EveryClient {
     @Test

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
@@ -22,8 +23,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * Tests a client at a node that cannot answer its reads: whether it is redirected depends on the
  * other nodes.
  */
-@ResourceLock("clients, first lane")
+@ResourceLock("clients, third lane")
 @ResourceLock("cut cables")
+@Order(1)
 final class RedirectClientIT {
     private static final Path FOLDER = Path.of("target", "clients", "redirect");
     private static final Pattern ID = Pattern.compile("\"connectionId\":\"([^\"]+)\"");

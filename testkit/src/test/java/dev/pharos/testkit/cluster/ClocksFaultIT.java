@@ -15,6 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.TestInstance;
  * clocks.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Order(2)
 final class ClocksFaultIT {
     private static final Duration APART = Duration.ofMinutes(10);
     private static final Duration WATCHED = Duration.ofSeconds(20);

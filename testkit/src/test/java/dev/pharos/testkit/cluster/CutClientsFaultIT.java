@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * the same instances: those registered on either side, and none of those that were deregistered.
  */
 @ResourceLock("cut cables")
+@Order(2)
 final class CutClientsFaultIT {
     /**
      * Longer than the nodes need to notice the cut, but shorter than {@link #KEEP_INSTANCES}, the

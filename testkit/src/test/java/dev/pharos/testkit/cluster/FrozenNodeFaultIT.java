@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that a suspended node does not take the time in which it could not receive heartbeats for
  * the silence of its clients.
  */
+@Order(3)
 final class FrozenNodeFaultIT {
     /** Longer than an instance may go without heartbeats. */
     private static final Duration FROZEN = Duration.ofSeconds(33);

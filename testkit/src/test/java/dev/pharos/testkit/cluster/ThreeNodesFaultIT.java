@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * listen. Checks that the history is linearizable, and that no listener sees an older value after a
  * newer one. {@code -Dseed=} repeats the choice of nodes and faults.
  */
-@Order(1)
+@Order(3)
 final class ThreeNodesFaultIT {
     private static final int KEYS = 4;
     private static final int CALLERS = 6;

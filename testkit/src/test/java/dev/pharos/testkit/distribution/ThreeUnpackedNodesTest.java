@@ -34,7 +34,7 @@ import org.junit.jupiter.api.TestInstance;
  * measure how soon things happen; {@code bench/cluster} does.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Order(1)
+@Order(3)
 final class ThreeUnpackedNodesTest {
     private static final Duration SOON = Duration.ofMinutes(5);
 

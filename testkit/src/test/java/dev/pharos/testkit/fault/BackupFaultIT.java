@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that a backup contains all acknowledged data, of one moment, and that damage to it is
  * detected.
  */
-@Order(1)
+@Order(3)
 final class BackupFaultIT {
     private static final Path NODE = Path.of("target", "backup", "node").toAbsolutePath();
     private static final int BEFORE = 300;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests how nodes, as processes, form a cluster again after they were stopped or lost their data.
  */
-@Order(1)
+@Order(3)
 final class ClusterFormationFaultIT {
     private static final String SWITCHES = "/v1/ns/operator/switches";
 

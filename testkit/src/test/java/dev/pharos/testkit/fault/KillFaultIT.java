@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * Tests that every write that was answered {@code true} survives {@code kill -9}, with many
  * writers, several times.
  */
-@Order(1)
+@Order(3)
 final class KillFaultIT {
     private static final int WRITERS = 64;
     private static final int KEYS_EACH = 10;

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.CONCURRENT)
-@Order(1)
+@Order(3)
 final class HttpGolden {
     private static final Path FOLDER = Path.of("target", "golden");
 

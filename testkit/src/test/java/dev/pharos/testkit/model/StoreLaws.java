@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * store and the steps; {@code -Dseed=} repeats a failure, and with {@code -Dseeds=} goes on from
  * there.
  */
-@Order(1)
+@Order(3)
 final class StoreLaws {
     private static final List<Store> STORES = List.of(Store.values());
     private static final int SEEDS = 10;

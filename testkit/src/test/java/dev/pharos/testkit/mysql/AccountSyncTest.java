@@ -15,10 +15,12 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Accounts in the tables of a Nacos, with nodes on its database. */
+@Order(3)
 final class AccountSyncTest {
     private static final Duration SOON = Duration.ofMinutes(5);
     private static final PasswordHasher HASHER = new PasswordHasher();

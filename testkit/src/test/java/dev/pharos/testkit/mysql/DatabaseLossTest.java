@@ -16,11 +16,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes on a database that is loaded from a dump, emptied or made anew. */
+@Order(3)
 final class DatabaseLossTest {
     private static final String CONFIGS = "/v1/cs/configs";
     private static final Duration SOON = Duration.ofMinutes(5);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>The steps are recorded with {@code strace}; without it, the test is skipped.
  */
-@Order(1)
+@Order(3)
 final class EveryStepFaultIT {
     @TempDir private Path temp;
 
