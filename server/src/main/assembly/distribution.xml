@@ -38,6 +38,7 @@
                 <include>cluster.md</include>
                 <include>console.md</include>
                 <include>endpoints.md</include>
+                <include>openapi.json</include>
                 <include>migration.md</include>
                 <include>mysql.md</include>
                 <include>operating.md</include>

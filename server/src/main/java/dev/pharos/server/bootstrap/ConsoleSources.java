@@ -5,17 +5,21 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.PeerLiveness;
 import dev.pharos.core.model.RaftRole;
 import dev.pharos.server.api.console.ChangeStreams;
-import dev.pharos.server.api.console.ConsoleApi;
-import dev.pharos.server.api.console.ConsoleConfigRoutes;
-import dev.pharos.server.api.console.ConsoleServiceRoutes;
+import dev.pharos.server.api.console.ClientSearch;
+import dev.pharos.server.api.console.ConsoleConfigEndpoints;
+import dev.pharos.server.api.console.ConsoleServiceEndpoints;
+import dev.pharos.server.api.console.ImportEndpoint;
+import dev.pharos.server.api.console.OverviewEndpoints;
 import dev.pharos.server.api.console.PushHistory;
 import dev.pharos.server.api.console.WriteRefusals;
-import dev.pharos.server.api.shared.ConfigTransfers;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.transfer.ConfigTransfers;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.healthcheck.SocketProber;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.config.ConfigListService;
+import dev.pharos.server.service.config.ConfigVersionService;
 import dev.pharos.server.service.naming.InstanceCheckService;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.ClientDirectory;
@@ -95,8 +99,8 @@ record ConsoleSources(
                                 "cluster", () -> state(watched))));
     }
 
-    /** Creates the API of the console. {@code tasks} runs what may block. */
-    ConsoleApi api(
+    /** Creates the endpoints that only the console has. {@code tasks} runs work that may block. */
+    Endpoints[] endpoints(
             NodeServices services,
             ClientDirectory clients,
             ConfigTransfers transfers,
@@ -104,22 +108,26 @@ record ConsoleSources(
         AccountServices accounts = services.accounts();
         ConfigListService lists =
                 new ConfigListService(services.configs(), configs, accounts.access());
-        return new ConsoleApi(
-                new ConsoleApi.Services(
-                        services.catalog(),
-                        services.instances(),
-                        new ConsoleConfigRoutes(services.configs(), lists, clients, transfers),
-                        new ConsoleServiceRoutes(services.catalog(), services.instances(), checks),
-                        () -> configs.configs().size(),
-                        watched.cluster(),
-                        watched::refusals,
-                        clients,
-                        watched.findings(),
-                        changes,
-                        accounts.accounts(),
-                        accounts.audit(),
-                        transfers,
-                        tasks));
+        return new Endpoints[] {
+            new OverviewEndpoints(
+                    services.catalog(),
+                    () -> configs.configs().size(),
+                    watched.cluster(),
+                    watched::refusals,
+                    clients,
+                    watched.findings(),
+                    changes,
+                    accounts.accounts()),
+            new ConsoleServiceEndpoints(services.catalog(), services.instances(), checks),
+            new ConsoleConfigEndpoints(
+                    services.configs(),
+                    lists,
+                    new ConfigVersionService(services.configs()),
+                    clients,
+                    transfers),
+            new ImportEndpoint(transfers, tasks),
+            new ClientSearch(clients, services.instances())
+        };
     }
 
     private static ClusterState state(Watched watched) {

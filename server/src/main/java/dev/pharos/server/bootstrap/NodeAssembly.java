@@ -1,17 +1,16 @@
 package dev.pharos.server.bootstrap;
 
 import dev.pharos.core.model.NodeAddress;
+import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.grpc.GrpcServer;
 import dev.pharos.server.api.grpc.PayloadHandler;
-import dev.pharos.server.api.http.Authenticator;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.HttpServer;
-import dev.pharos.server.api.http.Route;
 import dev.pharos.server.api.http.Router;
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.api.net.UdpSender;
 import dev.pharos.server.api.rpc.RpcDispatcher;
-import dev.pharos.server.api.v1.naming.UdpSubscriptions;
+import dev.pharos.server.api.udp.UdpSubscriptions;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
@@ -69,7 +68,7 @@ public final class NodeAssembly implements AutoCloseable {
     private final ComponentSettings componentSettings;
     private final NodeComponents components;
     private final Deque<Runnable> closing = new ArrayDeque<>();
-    private final List<Route> routes;
+    private final List<Operation> operations;
     private final List<String> payloadTypes;
     private final AdvertisedEndpoints endpoints;
     private final Meters meters;
@@ -138,8 +137,8 @@ public final class NodeAssembly implements AutoCloseable {
                             clientApis::refusal,
                             components.cluster());
             RpcDispatcher payloads = clientApis.payloads();
-            ClientApis.Routers routers = clientApis.routers(payloads);
-            this.routes = routers.main().routes();
+            HttpApis httpApis = new HttpApis(clientApis, payloads, components.operatorToken());
+            this.operations = httpApis.operations();
             this.payloadTypes = payloads.types().stream().sorted().toList();
             TlsPorts tls = new TlsPorts(settings);
             Optional<TlsPort> grpcTls = closeLater(tls.openGrpc(runtime, components.findings()));
@@ -154,9 +153,8 @@ public final class NodeAssembly implements AutoCloseable {
                             new GrpcServer.Sockets(
                                     ports.grpcSocket(), loops.group(), loops.channels(), grpcTls),
                             payloads);
-            Authenticator authenticator =
-                    clientApis.authenticator(components.operatorToken(), endpoints.context());
-            HttpServer http = http(loops, routers.main(), authenticator);
+
+            HttpServer http = http(loops, httpApis.mainRouter());
             this.page =
                     new PrometheusPage(
                             meters,
@@ -179,7 +177,12 @@ public final class NodeAssembly implements AutoCloseable {
             start(grpc, ports);
             closing.push(() -> http.drain(DRAIN));
             http.start(ports.httpSocket(), ListenPorts.KEY, httpTls);
-            startConsole(loops, clientApis, routers.console(), httpTls);
+            ConsoleListener.start(
+                            settings,
+                            () -> http(loops, httpApis.consoleRouter()),
+                            httpTls,
+                            components.findings())
+                    .ifPresent(listener -> closing.push(listener::close));
             closing.push(info.console().changes()::close);
             closing.push(services.instances()::ignoreDisconnects);
         } catch (IOException | SettingException e) {
@@ -208,20 +211,6 @@ public final class NodeAssembly implements AutoCloseable {
                         leads)
                 .start();
         services.memory().start(runtime);
-    }
-
-    /** Opens the port for web consoles, if there is one. */
-    private void startConsole(
-            EventLoops loops, ClientApis clientApis, Router router, Optional<TlsPort> tls) {
-        Authenticator authenticator =
-                clientApis.authenticator(
-                        components.operatorToken(), settings.of(SettingKeys.CONSOLE_CONTEXT_PATH));
-        ConsoleListener.start(
-                        settings,
-                        () -> http(loops, router, authenticator),
-                        tls,
-                        components.findings())
-                .ifPresent(console -> closing.push(console::close));
     }
 
     /**
@@ -260,9 +249,9 @@ public final class NodeAssembly implements AutoCloseable {
         return endpoints;
     }
 
-    /** Returns all HTTP routes of this node. */
-    public List<Route> routes() {
-        return routes;
+    /** Returns all HTTP operations of this node. */
+    public List<Operation> operations() {
+        return operations;
     }
 
     /**
@@ -419,12 +408,11 @@ public final class NodeAssembly implements AutoCloseable {
                 runtime::millis);
     }
 
-    private HttpServer http(EventLoops loops, Router router, Authenticator authenticator) {
+    private HttpServer http(EventLoops loops, Router router) {
         return new HttpServer(
                 loops,
                 componentSettings.http(),
                 router,
-                authenticator,
                 componentSettings.origins(),
                 done -> {
                     meters.requests()

@@ -5,7 +5,7 @@ import dev.pharos.core.model.PeerLiveness;
 import dev.pharos.core.model.RaftRole;
 import dev.pharos.server.api.grpc.GrpcServer;
 import dev.pharos.server.api.http.HttpServer;
-import dev.pharos.server.api.v1.naming.UdpSubscriptions;
+import dev.pharos.server.api.udp.UdpSubscriptions;
 import dev.pharos.server.metrics.NodeGauges;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.spi.ClusterView;

@@ -2,7 +2,7 @@ package dev.pharos.server.bootstrap;
 
 import dev.pharos.core.model.NodeAddress;
 import dev.pharos.server.api.grpc.GrpcConnection;
-import dev.pharos.server.api.shared.ConnectedClients;
+import dev.pharos.server.api.node.ConnectedClients;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;

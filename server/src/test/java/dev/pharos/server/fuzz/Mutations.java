@@ -64,10 +64,7 @@ final class Mutations {
         do {
             input = changed(input);
         } while (random.nextBoolean());
-        int width = random.nextBoolean() ? 1 : 1 + random.nextInt(24);
-        return random.nextInt(25) == 0
-                ? stretched(input, random.nextInt(input.length + 1), width, "")
-                : input;
+        return random.nextInt(20) == 0 ? stretched(input) : input;
     }
 
     private byte[] changed(byte[] input) {
@@ -84,14 +81,15 @@ final class Mutations {
         };
     }
 
-    /** Repeats a few bytes in their place, and adds {@code end} behind them. */
-    static byte[] stretched(byte[] input, int at, int wanted, String end) {
-        int width = Math.min(input.length - at, wanted);
+    /** Repeats a few bytes in their place. */
+    private byte[] stretched(byte[] input) {
+        int at = random.nextInt(input.length + 1);
+        int width = Math.min(input.length - at, random.nextBoolean() ? 1 : 1 + random.nextInt(24));
         byte[] run = new byte[width == 0 ? 0 : LONG_BYTES / width * width];
         for (int i = 0; i < run.length; i++) {
             run[i] = input[at + i % width];
         }
-        return spliced(spliced(input, at, 0, end.getBytes(UTF_8)), at, 0, run);
+        return spliced(input, at, 0, run);
     }
 
     private byte[] number() {

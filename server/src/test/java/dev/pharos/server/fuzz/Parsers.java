@@ -2,11 +2,11 @@ package dev.pharos.server.fuzz;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.SeedNodes;
+import dev.pharos.server.api.config.ListenParsers;
 import dev.pharos.server.api.grpc.GrpcParsers;
 import dev.pharos.server.api.http.HttpParsers;
 import dev.pharos.server.api.json.JsonParsers;
-import dev.pharos.server.api.shared.ArchiveParsers;
-import dev.pharos.server.api.v1.config.ListenParsers;
+import dev.pharos.server.api.transfer.ArchiveParsers;
 import dev.pharos.server.cluster.ClusterParsers;
 import dev.pharos.server.cluster.codec.CodecParsers;
 import dev.pharos.server.cluster.raft.RaftParsers;

@@ -26,7 +26,7 @@ final class TopicAppenderTest {
         context.getLogger("ROOT").addAppender(topics);
 
         context.getLogger("dev.pharos.server.state.NamingStateMachine").info("service");
-        context.getLogger("dev.pharos.server.api.shared.NamingSettingChange").info("switch");
+        context.getLogger("dev.pharos.server.api.naming.NamingOperatorEndpoints").info("switch");
         context.getLogger("dev.pharos.server.state.ConfigStateMachine").info("config");
         context.getLogger("dev.pharos").info("ready");
         context.stop();

@@ -11,35 +11,29 @@ import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.NamingValidator;
 import dev.pharos.core.naming.ServiceView;
+import dev.pharos.server.api.config.LongPolls;
+import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.grpc.GrpcLimits;
 import dev.pharos.server.api.grpc.GrpcServer;
 import dev.pharos.server.api.http.AccessListener;
 import dev.pharos.server.api.http.AllowedOrigins;
 import dev.pharos.server.api.http.Authenticator;
 import dev.pharos.server.api.http.HttpServer;
-import dev.pharos.server.api.http.Router;
 import dev.pharos.server.api.json.McpDocuments;
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.api.net.UdpSender;
+import dev.pharos.server.api.response.Routers;
 import dev.pharos.server.api.rpc.RpcDispatcher;
-import dev.pharos.server.api.shared.ConfigBodies;
-import dev.pharos.server.api.shared.ConfigTransfers;
-import dev.pharos.server.api.v1.config.ConfigErrorResponder;
-import dev.pharos.server.api.v1.config.ConfigV1;
-import dev.pharos.server.api.v1.naming.UdpSubscriptions;
+import dev.pharos.server.api.udp.UdpSubscriptions;
 import dev.pharos.server.bootstrap.ComponentSettings;
 import dev.pharos.server.cluster.StandaloneCluster;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.metrics.PushMeter;
-import dev.pharos.server.push.LocalClients;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.service.AccessControl;
-import dev.pharos.server.service.config.CapacityService;
-import dev.pharos.server.service.config.ConfigImportService;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.ConfigWriter;
-import dev.pharos.server.service.config.NamespaceService;
 import dev.pharos.server.service.mcp.McpService;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.service.naming.InstanceService;
@@ -49,7 +43,6 @@ import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.service.naming.SubscriptionService;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.ChangeEvent;
-import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.EncodedValue;
 import dev.pharos.server.spi.PushChannel;
@@ -128,10 +121,6 @@ final class PushChannelFixture implements AutoCloseable {
         ConfigService configs =
                 new ConfigService(
                         runtime, configValidator, configWriter, configStateMachine, dispatcher);
-        CapacityService capacities =
-                new CapacityService(runtime, configValidator, configWriter, configStateMachine);
-        NamespaceService namespaces =
-                new NamespaceService(runtime, configWriter, configStateMachine, naming);
         InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         sender =
                 UdpSender.open(
@@ -174,21 +163,12 @@ final class PushChannelFixture implements AutoCloseable {
                 new HttpServer(
                         loops,
                         ComponentSettings.standard().http(),
-                        Router.of(
-                                List.of(
-                                        ConfigV1.section(
-                                                runtime,
-                                                configs,
-                                                new ConfigTransfers(
-                                                        configs,
-                                                        new ConfigImportService(
-                                                                configs, namespaces),
-                                                        new ConfigBodies(runtime.tasks())),
-                                                capacities,
-                                                operator(),
-                                                "/nacos")),
-                                new ConfigErrorResponder()),
-                        Authenticator.NONE,
+                        Routers.of(
+                                Operation.of("Test", new LongPolls(runtime, configs)).stream()
+                                        .map(one -> one.route("/nacos", Authenticator.NONE))
+                                        .toList(),
+                                "/nacos",
+                                runtime),
                         AllowedOrigins.of("*"),
                         AccessListener.NONE);
         httpPort = http.start(any, "server.port");
@@ -197,15 +177,6 @@ final class PushChannelFixture implements AutoCloseable {
     private static PushSettings neverSendingAgain() {
         return new PushSettings(
                 NEVER, NEVER, NEVER, NEVER, 1 << 10, ComponentSettings.standard().push().memory());
-    }
-
-    private ConfigV1.Operator operator() {
-        ClientDirectory.NodeLoad idle =
-                new ClientDirectory.NodeLoad(new NodeAddress("127.0.0.1", 0), 0, 0, 0, 0);
-        return new ConfigV1.Operator(
-                (_, _) -> true,
-                Optional::empty,
-                new LocalClients(dispatcher, () -> idle, List::of, List::of));
     }
 
     private static RpcDispatcher.Pushes withoutMetrics() {

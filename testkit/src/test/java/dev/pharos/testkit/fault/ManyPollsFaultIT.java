@@ -75,7 +75,7 @@ final class ManyPollsFaultIT {
                         "Long-Pulling-Timeout: 10000\r\nConnection: close\r\n",
                         "Listening-Configs=watched%02g%02%01");
         try (RawCall call = new RawCall(port).send(poll)) {
-            return call.untilEnd().contains("parked calls");
+            return call.untilEnd().contains("long polls");
         }
     }
 

@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -68,10 +69,14 @@ final class ArchitectureTest {
     private static final String API_JSON = "dev.pharos.server.api.json..";
     private static final String API_NET = "dev.pharos.server.api.net..";
     private static final String API_RPC = "dev.pharos.server.api.rpc..";
-    private static final String API_SHARED = "dev.pharos.server.api.shared..";
-    private static final String API_V1 = "dev.pharos.server.api.v1..";
-    private static final String API_V2 = "dev.pharos.server.api.v2..";
-    private static final String API_V3 = "dev.pharos.server.api.v3..";
+    private static final String API_ENDPOINT = "dev.pharos.server.api.endpoint..";
+    private static final String API_RESPONSE = "dev.pharos.server.api.response..";
+    private static final String API_NAMING = "dev.pharos.server.api.naming..";
+    private static final String API_CONFIG = "dev.pharos.server.api.config..";
+    private static final String API_TRANSFER = "dev.pharos.server.api.transfer..";
+    private static final String API_UDP = "dev.pharos.server.api.udp..";
+    private static final String API_NODE = "dev.pharos.server.api.node..";
+    private static final String API_MCP = "dev.pharos.server.api.mcp..";
 
     /** Main classes of all modules. */
     private static final JavaClasses CLASSES =
@@ -160,7 +165,6 @@ final class ArchitectureTest {
                 layer(SERVICE_MCP).mayUse(SERVICE_CONFIG, SERVICE_NAMING, SERVICE_SHARED));
     }
 
-    /** Generations of the API do not use one another; {@code api.shared} has their common parts. */
     @Test
     void packagesOfTheApiUseOnlyTheirLowerLayers() {
         checkLayers(
@@ -170,12 +174,23 @@ final class ArchitectureTest {
                 layer(API_GRPC).mayUse(API_NET),
                 layer(API_HTTP).mayUse(API_NET),
                 layer(API_RPC).mayUse(API_GRPC, API_JSON),
-                layer(API_SHARED).mayUse(API_HTTP, API_JSON),
-                layer(API_AUTH).mayUse(API_HTTP, API_JSON, API_SHARED),
-                layer(API_CONSOLE).mayUse(API_HTTP, API_JSON, API_SHARED),
-                layer(API_V1).mayUse(API_HTTP, API_JSON, API_NET, API_SHARED),
-                layer(API_V2).mayUse(API_HTTP, API_JSON, API_SHARED),
-                layer(API_V3).mayUse(API_HTTP, API_JSON, API_SHARED));
+                layer(API_ENDPOINT).mayUse(API_HTTP, API_JSON),
+                layer(API_RESPONSE).mayUse(API_HTTP, API_JSON, API_ENDPOINT),
+                layer(API_UDP).mayUse(API_NET, API_JSON),
+                endpoints(API_NAMING, API_NET, API_UDP),
+                endpoints(API_CONFIG),
+                endpoints(API_TRANSFER, API_CONFIG),
+                endpoints(API_MCP),
+                endpoints(API_NODE),
+                endpoints(API_AUTH),
+                endpoints(API_CONSOLE, API_NAMING, API_CONFIG, API_TRANSFER));
+    }
+
+    /** Returns the layer of one subject's endpoints. */
+    private static Layer endpoints(String subject, String... others) {
+        Stream<String> common = Stream.of(API_HTTP, API_JSON, API_ENDPOINT, API_RESPONSE);
+        return layer(subject)
+                .mayUse(Stream.concat(common, Stream.of(others)).toArray(String[]::new));
     }
 
     @Test

@@ -2,50 +2,37 @@ package dev.pharos.server.api.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.access.User;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.server.api.auth.AccessRules.Gate;
-import dev.pharos.server.api.auth.AccessRules.Need;
+import dev.pharos.server.api.endpoint.Access;
+import dev.pharos.server.api.endpoint.Api;
+import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.http.Authenticator;
 import dev.pharos.server.api.http.HttpCall;
-import dev.pharos.server.api.http.Route;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.account.AccessWriter;
 import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.spi.Caller;
 import java.security.MessageDigest;
 import java.util.Base64;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Recognizes callers by a token, in the header {@code Authorization} or {@code accessToken} or in
  * the parameter {@code accessToken}; by a user name and password in the parameters, or at {@code
  * /prometheus} by HTTP Basic; or by the configured identity of a server.
  *
- * <p>Source: auth.md §3 of the reference.
+ * <p>Source: Nacos 2.5.1.
  */
-public final class HttpAuthenticator implements Authenticator {
+public record HttpAuthenticator(
+        LoginService logins, AccessControl access, AccessWriter writer, Settings settings) {
     /** Token that a Nacos without accounts issues. It stands for no login. */
     static final String NO_LOGIN = "AUTH_DISABLED";
 
     private static final String BEARER = "Bearer ";
-    private static final CompletionStage<String> ANYBODY = CompletableFuture.completedStage("");
-
-    private final Services services;
-    private final Settings settings;
-    private final AccessRules rules;
-
-    /** Path for Prometheus, which cannot renew a token. */
-    private final String discovery;
-
-    private final Map<Route, Decision> decisions = new ConcurrentHashMap<>();
-
-    /** Use cases that this class needs. */
-    public record Services(LoginService logins, AccessControl access, AccessWriter writer) {}
 
     /**
      * Settings of logins.
@@ -62,12 +49,21 @@ public final class HttpAuthenticator implements Authenticator {
             boolean console,
             Optional<Identity> identity,
             Optional<Secret> operatorToken) {
-        boolean isOn(Gate gate) {
-            return switch (gate) {
-                case CLIENTS -> clients;
-                case ADMIN_API -> admin;
-                case CONSOLE_API -> console;
-                case ACCOUNTS -> admin || console;
+        boolean isOn(Api api) {
+            return switch (api) {
+                case AUTH_V1, AUTH_V3 -> admin || console;
+                case ADMIN_V3 -> admin;
+                case CONSOLE_V3 -> console;
+                case NAMING_V1,
+                        CONFIG_V1,
+                        CONSOLE_V1,
+                        LOADER_V2,
+                        CONSOLE_V2,
+                        V2,
+                        CLIENT_V3,
+                        PROMETHEUS,
+                        OTHER ->
+                        clients;
             };
         }
     }
@@ -87,45 +83,39 @@ public final class HttpAuthenticator implements Authenticator {
         }
     }
 
-    private record Decision(Need need, boolean isOn, boolean takesLogin) {
-        boolean isOpenTo(Optional<String> token) {
-            return need == Need.NOTHING || (!isOn && (!takesLogin || token.isEmpty()));
+    /** Returns the login check of an operation. */
+    public Authenticator of(Operation operation, String context) {
+        boolean isOn = settings.isOn(operation.api());
+        if (operation.access() == Access.ANYONE
+                || (!isOn && operation.access() != Access.LOCAL_ADMIN)) {
+            return Authenticator.NONE;
         }
+        return call -> {
+            Optional<String> token = token(call);
+            return (!isOn && token.isEmpty()) || writer.isUpgrading()
+                    ? Authenticator.NONE.authenticate(call)
+                    : user(call, token, operation.api())
+                            .thenApply(user -> checked(user, operation, context));
+        };
     }
 
-    /** Creates an authenticator for the routes below a context path. */
-    public HttpAuthenticator(Services services, Settings settings, String context) {
-        this.services = services;
-        this.settings = settings;
-        this.rules = new AccessRules(context);
-        this.discovery = context + "/prometheus";
-    }
-
-    @Override
-    public CompletionStage<String> authenticate(HttpCall call, Route route) {
-        Decision decision = decisions.computeIfAbsent(route, this::decide);
-        Optional<String> token =
-                decision.isOn() || decision.takesLogin() ? token(call) : Optional.empty();
-        if (decision.isOpenTo(token) || services.writer().isUpgrading()) {
-            return ANYBODY;
-        }
+    private CompletionStage<String> user(HttpCall call, Optional<String> token, Api api) {
         if (token.isPresent()) {
-            return CompletableFuture.completedStage(checked(decision, userOf(token.get()), route));
+            return CompletableFuture.completedStage(userOf(token.get()));
         }
         if (isServer(call)) {
             return CompletableFuture.completedStage(Caller.SERVER);
         }
+        // Prometheus cannot renew a token.
         Optional<Credentials> sent =
-                route.path().startsWith(discovery)
+                api == Api.PROMETHEUS
                         ? Credentials.basic(call).or(() -> Credentials.parameters(call))
                         : Credentials.parameters(call);
-        if (sent.isEmpty() || rules.gate(route) == Gate.ACCOUNTS) {
+        if (sent.isEmpty() || api == Api.AUTH_V1 || api == Api.AUTH_V3) {
             throw new FaultException(new Fault.Unauthenticated("user not found: log in first"));
         }
         String ip = call.remote().getAddress().getHostAddress();
-        return services.logins()
-                .check(ip, sent.get().user(), sent.get().password())
-                .thenApply(found -> checked(decision, found.name(), route));
+        return logins.check(ip, sent.get().user(), sent.get().password()).thenApply(User::name);
     }
 
     private record Credentials(String user, String password) {
@@ -159,16 +149,9 @@ public final class HttpAuthenticator implements Authenticator {
         }
     }
 
-    private Decision decide(Route route) {
-        return new Decision(
-                rules.need(route).orElse(Need.ADMIN),
-                settings.isOn(rules.gate(route)),
-                rules.takesLogin(route));
-    }
-
-    private String checked(Decision decision, String user, Route route) {
-        if (decision.need() == Need.ADMIN) {
-            services.access().requireAdmin(new Caller("", "", "", user), route.path());
+    private String checked(String user, Operation operation, String context) {
+        if (operation.access() != Access.USER) {
+            access.requireAdmin(new Caller("", "", "", user), context + operation.path());
         }
         return user;
     }
@@ -176,7 +159,7 @@ public final class HttpAuthenticator implements Authenticator {
     private String userOf(String token) {
         return settings.operatorToken().filter(secret -> secret.matches(token)).isPresent()
                 ? Caller.OPERATOR
-                : services.logins().userOf(token);
+                : logins.userOf(token);
     }
 
     private boolean isServer(HttpCall call) {

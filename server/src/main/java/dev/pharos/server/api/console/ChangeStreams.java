@@ -52,11 +52,6 @@ public final class ChangeStreams implements AutoCloseable {
         this.subjects = Map.copyOf(subjects);
     }
 
-    /** Answers with a stream. */
-    CompletionStage<HttpResponse> open() {
-        return completedStage(response(stream()));
-    }
-
     /** Returns the response for any events, which proxies are asked to pass on at once. */
     static HttpResponse response(ChunkSource events) {
         return HttpResponse.of("text/event-stream", events)

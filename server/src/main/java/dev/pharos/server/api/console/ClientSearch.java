@@ -1,16 +1,21 @@
 package dev.pharos.server.api.console;
 
+import static dev.pharos.server.api.endpoint.Access.ADMIN;
+import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
+import static dev.pharos.server.api.endpoint.Field.text;
 import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.joining;
 
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.PublishedService;
-import dev.pharos.server.api.http.HttpCall;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.api.shared.RequestFields;
-import dev.pharos.server.api.shared.Results;
+import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.spi.ClientDirectory;
@@ -34,24 +39,28 @@ import java.util.concurrent.CompletionStage;
  * <p>A connection tells which program registers over it. A registration over HTTP tells nothing but
  * the address of the instance: it counts for the program there if there is only one.
  */
-final class ClientSearch {
+public record ClientSearch(ClientDirectory clients, InstanceService instances)
+        implements Endpoints {
     /** Named programs first: the others are addresses that were registered by hand or by script. */
     private static final Comparator<Program> ORDER =
             comparing((Program one) -> one.app().isEmpty())
                     .thenComparing(Program::app)
                     .thenComparing(one -> AddressOrder.key(one.ip()));
 
-    private final ClientDirectory clients;
-    private final InstanceService instances;
+    private static final Param<String> SEARCH =
+            text("search").about("part of an address or application").or("");
 
-    ClientSearch(ClientDirectory clients, InstanceService instances) {
-        this.clients = clients;
-        this.instances = instances;
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                get(ADMIN, "Finds client programs, with their services and configurations")
+                        .at("/v3/console/ops/clients")
+                        .takes(SEARCH, PAGE)
+                        .async(this::find));
     }
 
-    CompletionStage<HttpResponse> find(HttpCall call) {
-        RequestFields fields = new RequestFields(call);
-        String search = fields.text("search", "");
+    private CompletionStage<HttpResponse> find(Request request) {
+        String search = request.get(SEARCH);
         return clients.programs(search)
                 .thenCombine(
                         instances.published(),
@@ -62,7 +71,7 @@ final class ClientSearch {
                                     .filter(one -> isByAddress(one) && ip(one).contains(search))
                                     .forEach(one -> all.add(programs.at(ip(one))));
                             List<Program> sorted = all.stream().sorted(ORDER).toList();
-                            return describe(Page.of(sorted, fields.page()), registered);
+                            return describe(Page.of(sorted, request.get(PAGE)), registered);
                         })
                 .thenCompose(answer -> answer);
     }
@@ -175,10 +184,9 @@ final class ClientSearch {
         json.text("ip", details.program().ip())
                 .text("app", details.program().app())
                 .text("agent", details.versions());
-        Results.items(json, "registered", details.registered(), ClientSearch::write);
-        Results.items(json, "subscribed", details.subscribed(), ClientSearch::write);
-        Results.items(
-                json,
+        json.objects("registered", details.registered(), ClientSearch::write);
+        json.objects("subscribed", details.subscribed(), ClientSearch::write);
+        json.objects(
                 "listened",
                 details.listened().entrySet(),
                 (members, config) ->

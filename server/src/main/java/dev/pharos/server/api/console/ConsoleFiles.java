@@ -1,14 +1,15 @@
 package dev.pharos.server.api.console;
 
-import static dev.pharos.server.api.http.Route.blocking;
+import static dev.pharos.server.api.endpoint.Access.ANYONE;
+import static dev.pharos.server.api.endpoint.Field.pathEnd;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.concurrent.CompletableFuture.completedStage;
 
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.ErrorResponder;
-import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
-import dev.pharos.server.api.http.Route;
-import dev.pharos.server.api.http.Router.Section;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +19,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 
@@ -28,7 +28,7 @@ import java.util.zip.GZIPInputStream;
  * is small and never kept: each copy has its own nonce, without which the browser runs no script
  * and applies no style.
  */
-public final class ConsoleFiles {
+public final class ConsoleFiles implements Endpoints {
     private static final String FOLDER = "/console/";
     private static final String NONCE = "__NONCE__";
     private static final int NONCE_BYTES = 16;
@@ -39,6 +39,8 @@ public final class ConsoleFiles {
     private static final String FOR_GOOD = "public, max-age=31536000, immutable";
     private static final Map<String, String> TYPES =
             Map.of("js", "text/javascript;charset=UTF-8", "css", "text/css;charset=UTF-8");
+
+    private static final Param<String> ASSET = pathEnd("name").required();
 
     private final SecureRandom random = new SecureRandom();
     private final ErrorResponder errors;
@@ -55,40 +57,42 @@ public final class ConsoleFiles {
         this.files = files;
     }
 
-    /** Returns the routes. {@code context} is the path of the page, without a slash at the end. */
-    public Section section(String context) {
-        List<Route> routes =
-                List.of(
-                        blocking("GET", context.isEmpty() ? "/" : context, this::page),
-                        blocking("GET", context + "/index.html", this::page),
-                        blocking("GET", context + "/login.html", this::page),
-                        blocking("GET", context + "/favicon.svg", this::icon),
-                        blocking("GET", context + "/assets/*", this::asset));
-        return new Section(context, routes, errors);
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                get(ANYONE, "Returns the page of the web console")
+                        .at("/", "/index.html", "/login.html")
+                        .blocking(this::page),
+                get(ANYONE, "Returns the icon of the web console")
+                        .at("/favicon.svg")
+                        .blocking(this::icon),
+                get(ANYONE, "Returns a script or a style sheet of the web console")
+                        .at("/assets/*")
+                        .takes(ASSET)
+                        .blocking(this::asset));
     }
 
-    private CompletionStage<HttpResponse> page(HttpCall call) {
-        String path = call.path();
+    private HttpResponse page(Request request) {
+        String path = request.call().path();
         if (!path.endsWith("/") && !path.endsWith(".html")) {
             // The page names its files relative to its folder.
             String folder = path.substring(path.lastIndexOf('/') + 1) + "/";
-            return completedStage(HttpResponse.empty(302).withHeader("Location", folder));
+            return HttpResponse.empty(302).withHeader("Location", folder);
         }
         Optional<byte[]> page = files.apply("index.html");
         if (page.isEmpty()) {
-            return completedStage(HttpResponse.text(404, MISSING));
+            return HttpResponse.text(404, MISSING);
         }
         byte[] bytes = new byte[NONCE_BYTES];
         random.nextBytes(bytes);
         String nonce = Base64.getEncoder().encodeToString(bytes);
         String text = new String(page.get(), UTF_8).replace(NONCE, nonce);
-        return completedStage(
-                HttpResponse.of(200, "text/html;charset=UTF-8", text.getBytes(UTF_8))
-                        .withHeader("Cache-Control", "no-store")
-                        .withHeader("Content-Security-Policy", policy(nonce))
-                        .withHeader("X-Content-Type-Options", "nosniff")
-                        .withHeader("X-Frame-Options", "DENY")
-                        .withHeader("Referrer-Policy", "no-referrer"));
+        return HttpResponse.of(200, "text/html;charset=UTF-8", text.getBytes(UTF_8))
+                .withHeader("Cache-Control", "no-store")
+                .withHeader("Content-Security-Policy", policy(nonce))
+                .withHeader("X-Content-Type-Options", "nosniff")
+                .withHeader("X-Frame-Options", "DENY")
+                .withHeader("Referrer-Policy", "no-referrer");
     }
 
     private static String policy(String nonce) {
@@ -105,24 +109,24 @@ public final class ConsoleFiles {
                 "frame-ancestors 'none'");
     }
 
-    private CompletionStage<HttpResponse> icon(HttpCall call) {
-        return completedStage(
-                files.apply("favicon.svg")
-                        .map(icon -> HttpResponse.of(200, "image/svg+xml", icon))
-                        .map(icon -> icon.withHeader("Cache-Control", "max-age=86400"))
-                        .orElseGet(() -> errors.notFound(call)));
+    private HttpResponse icon(Request request) {
+        return files.apply("favicon.svg")
+                .map(icon -> HttpResponse.of(200, "image/svg+xml", icon))
+                .map(icon -> icon.withHeader("Cache-Control", "max-age=86400"))
+                .orElseGet(() -> errors.notFound(request.call()));
     }
 
-    private CompletionStage<HttpResponse> asset(HttpCall call) {
-        String name = call.path().substring(call.path().lastIndexOf('/') + 1);
+    private HttpResponse asset(Request request) {
+        String name = request.get(ASSET);
         String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
         Optional<byte[]> compressed =
                 type == null ? Optional.empty() : files.apply("assets/" + name + ".gz");
         if (type == null || compressed.isEmpty()) {
-            return completedStage(errors.notFound(call));
+            return errors.notFound(request.call());
         }
         boolean isWanted =
-                call.header("Accept-Encoding")
+                request.call()
+                        .header("Accept-Encoding")
                         .filter(codings -> codings.contains("gzip"))
                         .isPresent();
         HttpResponse file =
@@ -130,10 +134,9 @@ public final class ConsoleFiles {
                         ? HttpResponse.of(200, type, compressed.get())
                                 .withHeader("Content-Encoding", "gzip")
                         : HttpResponse.of(200, type, decompress(compressed.get()));
-        return completedStage(
-                file.withHeader("Cache-Control", FOR_GOOD)
-                        .withHeader("Vary", "Accept-Encoding")
-                        .withHeader("X-Content-Type-Options", "nosniff"));
+        return file.withHeader("Cache-Control", FOR_GOOD)
+                .withHeader("Vary", "Accept-Encoding")
+                .withHeader("X-Content-Type-Options", "nosniff");
     }
 
     private static byte[] decompress(byte[] compressed) {

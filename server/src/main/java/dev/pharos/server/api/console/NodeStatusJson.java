@@ -4,7 +4,6 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.PeerLiveness;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.api.shared.Results;
 import dev.pharos.server.spi.ClientDirectory.NodeLoad;
 import dev.pharos.server.spi.ClientDirectory.NodeResources;
 import dev.pharos.server.spi.ClusterView.Cluster;
@@ -18,8 +17,7 @@ record NodeStatusJson(List<NodeResources> resources, List<NodeLoad> loads) {
     void write(JsonWriter json, Cluster cluster) {
         json.flag("standalone", cluster.standalone())
                 .textOrNull("refusal", cluster.refusal().map(Fault::message).orElse(null));
-        Results.items(
-                json,
+        json.objects(
                 "nodes",
                 cluster.nodes(),
                 (members, node) ->

@@ -2,7 +2,6 @@ package dev.pharos.server.api.console;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.api.shared.Results;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,8 +21,7 @@ public record WriteRefusals(
         boolean hasDatabase) {
     /** Writes each reason with the changes that it refuses. */
     void write(JsonWriter json) {
-        Results.items(
-                json,
+        json.objects(
                 "refusals",
                 all(),
                 (members, one) ->

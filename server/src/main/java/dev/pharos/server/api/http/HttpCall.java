@@ -6,6 +6,8 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -27,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class HttpCall {
     private static final byte[] NOTHING = {};
     private static final Set<String> WITH_FORM = Set.of("POST", "PUT", "DELETE", "PATCH");
+    private static final List<String> PROXY_HEADERS =
+            List.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via");
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final String MULTIPART = "multipart/form-data";
 
@@ -141,6 +145,18 @@ public final class HttpCall {
     /** Returns the address of the client's end of the connection. */
     public InetSocketAddress remote() {
         return remote;
+    }
+
+    /** Returns whether the client is on this machine, and no proxy there calls for another one. */
+    public boolean isFromThisMachine() {
+        InetAddress client = remote.getAddress();
+        try {
+            // A client that connects to an address of its own machine has that address itself.
+            return (client.isLoopbackAddress() || NetworkInterface.getByInetAddress(client) != null)
+                    && PROXY_HEADERS.stream().noneMatch(headers::contains);
+        } catch (SocketException _) {
+            return false;
+        }
     }
 
     /**

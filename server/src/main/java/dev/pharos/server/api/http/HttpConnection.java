@@ -333,7 +333,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private void refuseSize(IncomingRequest large) {
         HttpCall call = large.call(remote);
         long max = server.limits().sizes().bodyMaxBytes();
-        Fault fault = new Fault.TooLarge("body in bytes", large.size(), max);
+        Fault fault = new Fault.TooLarge(Fault.Topic.BODY, "body in bytes", large.size(), max);
         HttpResponse response = server.executor().refusal(call, fault);
         refuse(response);
         reportAccess(call, "", response, 0);

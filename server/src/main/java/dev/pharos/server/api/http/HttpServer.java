@@ -45,7 +45,6 @@ public final class HttpServer implements AutoCloseable {
             EventLoops loops,
             HttpLimits limits,
             Router router,
-            Authenticator authenticator,
             AllowedOrigins origins,
             AccessListener accesses) {
         this.loops = loops;
@@ -53,8 +52,7 @@ public final class HttpServer implements AutoCloseable {
         this.parts =
                 new HttpConnection.HttpContext(
                         limits,
-                        new RequestExecutor(
-                                router, authenticator, origins, limits.counts(), threads),
+                        new RequestExecutor(router, origins, limits.counts(), threads),
                         accesses,
                         ConcurrentHashMap.newKeySet(),
                         new AtomicLong(),

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the endpoint of a call on the thread that its route asks for, and turns every outcome into a
+ * Runs the handler of a call on the thread that its route asks for, and turns every outcome into a
  * response.
  */
 final class RequestExecutor {
@@ -34,7 +34,6 @@ final class RequestExecutor {
     }
 
     private final Router router;
-    private final Authenticator authenticator;
     private final AllowedOrigins origins;
     private final Executor threads;
     private final HttpLimits.Counts counts;
@@ -42,13 +41,8 @@ final class RequestExecutor {
     private final Semaphore blocking;
 
     RequestExecutor(
-            Router router,
-            Authenticator authenticator,
-            AllowedOrigins origins,
-            HttpLimits.Counts counts,
-            Executor threads) {
+            Router router, AllowedOrigins origins, HttpLimits.Counts counts, Executor threads) {
         this.router = router;
-        this.authenticator = authenticator;
         this.origins = origins;
         this.threads = threads;
         this.counts = counts;
@@ -101,7 +95,7 @@ final class RequestExecutor {
     private void authenticate(Found.Served served, HttpCall call, Reply reply) {
         CompletableFuture<String> user;
         try {
-            user = authenticator.authenticate(call, served.route()).toCompletableFuture();
+            user = served.route().authenticator().authenticate(call).toCompletableFuture();
         } catch (RuntimeException e) {
             user = CompletableFuture.failedFuture(e);
         }
@@ -128,26 +122,27 @@ final class RequestExecutor {
     }
 
     private void run(Found.Served served, HttpCall call, Reply reply) {
-        switch (served.route().pace()) {
-            case PROMPT -> onLoopIfSmall(call, () -> callEndpoint(served, call, reply, () -> {}));
-            case PARKING -> {
+        switch (served.route().mode()) {
+            case NON_BLOCKING ->
+                    onLoopIfSmall(call, () -> callHandler(served, call, reply, () -> {}));
+            case LONG_POLL -> {
                 if (parked.tryAcquire()) {
                     Runnable release = once(parked::release);
                     onLoopIfSmall(
                             call,
                             () -> {
-                                callEndpoint(served, call, reply, release);
+                                callHandler(served, call, reply, release);
                                 call.release();
                                 call.onDisconnect(release);
                             });
                 } else {
-                    var fault = new Fault.Busy("parked calls", counts.parkedMax());
+                    var fault = new Fault.Busy("long polls", counts.parkedMax());
                     reply.with(served.route().path(), refusal(call, fault));
                 }
             }
             case BLOCKING -> {
                 if (blocking.tryAcquire()) {
-                    threads.execute(() -> callEndpoint(served, call, reply, blocking::release));
+                    threads.execute(() -> callHandler(served, call, reply, blocking::release));
                 } else {
                     var fault = new Fault.Busy("calls in progress", counts.blockingMax());
                     reply.with(served.route().path(), refusal(call, fault));
@@ -168,10 +163,10 @@ final class RequestExecutor {
         }
     }
 
-    private void callEndpoint(Found.Served served, HttpCall call, Reply reply, Runnable release) {
+    private void callHandler(Found.Served served, HttpCall call, Reply reply, Runnable release) {
         CompletionStage<HttpResponse> stage;
         try {
-            stage = served.route().endpoint().serve(call);
+            stage = served.route().handler().serve(call);
         } catch (RuntimeException | StackOverflowError e) {
             stage = CompletableFuture.failedFuture(e);
         }

@@ -141,7 +141,7 @@ public final class Router {
      * Returns the error responses of the section that a path belongs to, whether or not it has a
      * route.
      */
-    ErrorResponder errorsFor(String path) {
+    public ErrorResponder errorsFor(String path) {
         return sections.stream()
                 .filter(s -> Section.covers(s.prefix(), path))
                 .findFirst()

@@ -15,7 +15,6 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON of configurations as Nacos 2.5.1 writes it (golden 20 and 22). */
@@ -26,27 +25,6 @@ public final class ConfigJson {
     private static final String RULE_VERSION = "1.0.0";
 
     private ConfigJson() {}
-
-    /** Returns the response envelope; {@code data} may be null. */
-    public static byte[] result(@Nullable String message, @Nullable Consumer<JsonWriter> data) {
-        return JsonWriter.object(
-                json -> {
-                    json.number("code", 200).textOrNull("message", message);
-                    if (data == null) {
-                        json.nullMember("data");
-                    } else {
-                        json.object("data", data);
-                    }
-                });
-    }
-
-    public static byte[] result(int code, @Nullable String message, boolean data) {
-        return JsonWriter.object(
-                json ->
-                        json.number("code", code)
-                                .textOrNull("message", message)
-                                .flag("data", data));
-    }
 
     public static <T> byte[] page(Page<T> page, BiConsumer<JsonWriter, T> item) {
         return JsonWriter.object(json -> pageMembers(json, page, item));

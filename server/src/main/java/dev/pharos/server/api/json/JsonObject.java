@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +80,7 @@ public final class JsonObject {
         if (text.isEmpty()) {
             return fallback;
         }
-        return TrimmedParameters.finite(text.get().strip())
+        return finite(text.get().strip())
                 .orElseThrow(() -> unexpected(name, text.get(), "a number"));
     }
 
@@ -202,5 +203,15 @@ public final class JsonObject {
 
     private static String shown(String value) {
         return value.length() <= 100 ? value : value.substring(0, 100) + "…";
+    }
+
+    /** Parses a finite number; empty for words, {@code NaN} and infinity included. */
+    private static OptionalDouble finite(String text) {
+        try {
+            double value = Double.parseDouble(text);
+            return Double.isFinite(value) ? OptionalDouble.of(value) : OptionalDouble.empty();
+        } catch (NumberFormatException _) {
+            return OptionalDouble.empty();
+        }
     }
 }

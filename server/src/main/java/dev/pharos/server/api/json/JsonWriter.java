@@ -211,4 +211,15 @@ public final class JsonWriter {
             default -> element(value.toString());
         }
     }
+
+    /** Writes an array of objects; {@code members} writes the members of one. */
+    public <T> JsonWriter objects(
+            String name, Iterable<T> items, BiConsumer<JsonWriter, T> members) {
+        return array(name, items, (array, item) -> array.element(one -> members.accept(one, item)));
+    }
+
+    /** Encodes an array of objects; {@code members} writes the members of one. */
+    public static <T> byte[] objects(Iterable<T> items, BiConsumer<JsonWriter, T> members) {
+        return array(items, (array, item) -> array.element(one -> members.accept(one, item)));
+    }
 }

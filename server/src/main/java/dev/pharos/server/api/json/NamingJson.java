@@ -66,7 +66,8 @@ public final class NamingJson {
             }
             default ->
                     throw new FaultException(
-                            new Fault.Invalid("selector.type", type, "none or label"));
+                            new Fault.Invalid(
+                                    Fault.Topic.SELECTOR, "selector.type", type, "none or label"));
         };
     }
 
@@ -92,6 +93,7 @@ public final class NamingJson {
             if (!label.matches() || !label.group(1).equals(label.group(2))) {
                 throw new FaultException(
                         new Fault.Invalid(
+                                Fault.Topic.SELECTOR,
                                 "selector.expression",
                                 expression,
                                 "CONSUMER.label.X = PROVIDER.label.X, joined by &"));

@@ -170,7 +170,11 @@ final class RpcResponses {
     private static int code(Fault fault) {
         return switch (fault) {
             case Fault.Invalid _, Fault.TooLarge _ -> UNFIT;
-            case Fault.FailedPrecondition state -> state.kind().startsWith("MCP ") ? 409 : UNFIT;
+            case Fault.FailedPrecondition state ->
+                    switch (state.topic()) {
+                        case MCP_SERVER, MCP_VERSION -> 409;
+                        default -> UNFIT;
+                    };
             case Fault.Denied _, Fault.Unauthenticated _ -> 403;
             case Fault.NotFound _ -> 404;
             case Fault.Conflict _, Fault.OutcomeUnknown _ -> 500;

@@ -7,7 +7,7 @@ import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.server.api.shared.ConfigArchive;
+import dev.pharos.server.api.transfer.ConfigArchive;
 import dev.pharos.server.files.FileUtils;
 import java.io.IOException;
 import java.io.OutputStream;

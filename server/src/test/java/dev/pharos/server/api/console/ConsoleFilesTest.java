@@ -3,10 +3,11 @@ package dev.pharos.server.api.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.server.api.endpoint.EndpointCalls;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.Router;
-import dev.pharos.server.api.shared.ResultErrors;
+import dev.pharos.server.api.response.ResultErrors;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -74,9 +75,13 @@ final class ConsoleFilesTest {
         ConsoleFiles console =
                 new ConsoleFiles(errors, name -> Optional.ofNullable(files.get(name)));
         HttpCall call = HttpCall.of("GET", uri, headers, new byte[0]);
-        return Router.of(List.of(console.section("/nacos")), errors)
+        return Router.of(
+                        List.of(
+                                new Router.Section(
+                                        "/nacos", EndpointCalls.routes(console), errors)),
+                        errors)
                 .route("GET", call.path())
-                .map(route -> route.endpoint().serve(call).toCompletableFuture().join())
+                .map(route -> route.handler().serve(call).toCompletableFuture().join())
                 .orElseGet(() -> errors.notFound(call));
     }
 

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class RouterTest {
-    private static final Route.Endpoint ANY =
+    private static final Route.Handler ANY =
             _ -> CompletableFuture.completedFuture(HttpResponse.empty(200));
 
     private final ErrorResponder elsewhere = new Named("elsewhere");
@@ -23,7 +23,7 @@ final class RouterTest {
                     List.of(
                             new Section(
                                     "/nacos",
-                                    List.of(get("/nacos/x"), Route.prompt("PUT", "/nacos/x", ANY)),
+                                    List.of(get("/nacos/x"), route("PUT", "/nacos/x", ANY)),
                                     whole),
                             new Section("/nacos/v1/ns", List.of(get("/nacos/v1/ns/x")), naming)),
                     elsewhere);
@@ -87,7 +87,7 @@ final class RouterTest {
     }
 
     private static Route get(String path) {
-        return Route.prompt("GET", path, ANY);
+        return route("GET", path, ANY);
     }
 
     private record Named(String name) implements ErrorResponder {
@@ -105,5 +105,9 @@ final class RouterTest {
         public HttpResponse methodNotAllowed(HttpCall call, Set<String> allowed) {
             return HttpResponse.empty(405);
         }
+    }
+
+    private static Route route(String method, String path, Route.Handler handler) {
+        return new Route(method, path, Route.Mode.NON_BLOCKING, Authenticator.NONE, handler);
     }
 }

@@ -73,7 +73,6 @@ final class RunningServer implements AutoCloseable {
                         loops,
                         limits,
                         Router.of(List.of(section), FAULTS),
-                        Authenticator.NONE,
                         AllowedOrigins.of("http://a.example, http://b.example"),
                         accesses::add);
         try {
@@ -138,19 +137,19 @@ final class RunningServer implements AutoCloseable {
 
     private List<Route> routes() {
         return List.of(
-                Route.prompt("GET", "/t/echo", RunningServer::echo),
-                Route.prompt("POST", "/t/echo", RunningServer::echo),
-                Route.prompt("PUT", "/t/echo", RunningServer::echo),
-                Route.prompt("POST", "/t/size", RunningServer::size),
-                Route.prompt("POST", "/t/thread", RunningServer::thread),
-                Route.prompt("GET", "/t/big", RunningServer::largeAnswer),
-                Route.prompt("GET", "/t/later", this::later),
-                Route.prompt("GET", "/t/throws", _ -> refuse()),
-                Route.prompt("GET", "/t/fails", call -> later(call).thenCompose(_ -> refuse())),
-                Route.prompt("GET", "/t/defect", _ -> defect()),
-                Route.parking("GET", "/t/park", this::park),
-                Route.parking("POST", "/t/park", this::park),
-                Route.blocking("GET", "/t/block", RunningServer::block));
+                route("GET", "/t/echo", RunningServer::echo),
+                route("POST", "/t/echo", RunningServer::echo),
+                route("PUT", "/t/echo", RunningServer::echo),
+                route("POST", "/t/size", RunningServer::size),
+                route("POST", "/t/thread", RunningServer::thread),
+                route("GET", "/t/big", RunningServer::largeAnswer),
+                route("GET", "/t/later", this::later),
+                route("GET", "/t/throws", _ -> refuse()),
+                route("GET", "/t/fails", call -> later(call).thenCompose(_ -> refuse())),
+                route("GET", "/t/defect", _ -> defect()),
+                route(Route.Mode.LONG_POLL, "GET", "/t/park", this::park),
+                route(Route.Mode.LONG_POLL, "POST", "/t/park", this::park),
+                route(Route.Mode.BLOCKING, "GET", "/t/block", RunningServer::block));
     }
 
     /** Returns the kind of thread that the endpoint runs on. */
@@ -210,5 +209,13 @@ final class RunningServer implements AutoCloseable {
 
     private static CompletableFuture<HttpResponse> defect() {
         throw new IllegalStateException("a failure that the test wants");
+    }
+
+    private static Route route(String method, String path, Route.Handler handler) {
+        return new Route(method, path, Route.Mode.NON_BLOCKING, Authenticator.NONE, handler);
+    }
+
+    private static Route route(Route.Mode mode, String method, String path, Route.Handler handler) {
+        return new Route(method, path, mode, Authenticator.NONE, handler);
     }
 }

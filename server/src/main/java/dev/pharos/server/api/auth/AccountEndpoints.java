@@ -1,0 +1,293 @@
+package dev.pharos.server.api.auth;
+
+import static dev.pharos.server.api.endpoint.Access.ADMIN;
+import static dev.pharos.server.api.endpoint.Access.ANYONE;
+import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.CommonParams.REQUIRED_PAGE;
+import static dev.pharos.server.api.endpoint.Field.exact;
+import static dev.pharos.server.api.endpoint.Field.raw;
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import dev.pharos.core.access.Permission;
+import dev.pharos.core.access.User;
+import dev.pharos.core.access.Wildcard;
+import dev.pharos.core.model.Fault;
+import dev.pharos.server.api.endpoint.Api;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Field;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.Responses;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.api.response.ResultsV1;
+import dev.pharos.server.service.Page;
+import dev.pharos.server.service.account.AccountService;
+import dev.pharos.server.service.account.AccountService.Membership;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Users, roles and permissions. Unlike in Nacos, no list shows the hashes of passwords. Source:
+ * Nacos 2.5.1 and 3.0.3.
+ *
+ * @param isOpen whether the first caller may create the first administrator
+ */
+public record AccountEndpoints(AccountService accounts, boolean isOpen) implements Endpoints {
+    private static final String[] USERS = {"/v1/auth/users", "/v3/auth/user"};
+    private static final String[] ROLES = {"/v1/auth/roles", "/v3/auth/role"};
+    private static final String[] PERMISSIONS = {"/v1/auth/permissions", "/v3/auth/permission"};
+    private static final String HAS_ADMIN = "have admin user cannot use it";
+    private static final String HIDDEN = "********";
+
+    static final Param<String> USERNAME = exact("username").required();
+    private static final Param<String> PASSWORD = exact("password").required();
+    static final Param<String> NEW_PASSWORD = exact("newPassword").required();
+    private static final Param<String> FIRST_PASSWORD =
+            raw("password").about("random when absent").or("");
+    private static final Param<String> ROLE = exact("role").required();
+    private static final Param<Permission> PERMISSION =
+            Param.of(
+                    ROLE,
+                    exact("resource").about("namespace:group:kind/name").required(),
+                    exact("action").known("r", "w", "rw").required(),
+                    Permission::new);
+    private static final Param<Optional<String>> SOME_USER = exact("username").optional();
+    private static final Param<Optional<String>> SOME_ROLE = exact("role").optional();
+    private static final Param<String> SEARCH = search().or("accurate");
+    private static final Param<String> LIST_SEARCH = SEARCH.in(Api.AUTH_V1, search().required());
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                post(ANYONE, "Creates the first administrator, if the cluster does not")
+                        .at("/v1/auth/users/admin", "/v3/auth/user/admin")
+                        .takes(FIRST_PASSWORD)
+                        .async(this::createFirstAdmin),
+                post(ADMIN, "Creates a user")
+                        .at(USERS)
+                        .takes(USERNAME, PASSWORD)
+                        .async(
+                                r ->
+                                        done(
+                                                r,
+                                                accounts.createUser(
+                                                        r.caller(),
+                                                        r.get(USERNAME),
+                                                        r.get(PASSWORD)),
+                                                "create user")),
+                put(USER, "Changes the own password; an administrator changes any")
+                        .at(USERS)
+                        .takes(USERNAME, NEW_PASSWORD)
+                        .async(this::changePassword),
+                delete(ADMIN, "Removes a user")
+                        .at(USERS)
+                        .takes(USERNAME)
+                        .async(
+                                r ->
+                                        done(
+                                                r,
+                                                accounts.removeUser(r.caller(), r.get(USERNAME)),
+                                                "delete user")),
+                get(ADMIN, "Lists users")
+                        .at("/v1/auth/users", "/v3/auth/user/list")
+                        .takes(LIST_SEARCH, SOME_USER, REQUIRED_PAGE)
+                        .immediate(this::users),
+                get(ADMIN, "Lists the names of users that contain a text")
+                        .at("/v1/auth/users/search", "/v3/auth/user/search")
+                        .takes(USERNAME)
+                        .immediate(
+                                r ->
+                                        names(
+                                                r,
+                                                accounts.users(r.caller()),
+                                                User::name,
+                                                r.get(USERNAME))),
+                post(ADMIN, "Gives a user a role")
+                        .at(ROLES)
+                        .takes(ROLE, USERNAME)
+                        .async(
+                                r ->
+                                        done(
+                                                r,
+                                                accounts.grantRole(
+                                                        r.caller(), r.get(ROLE), r.get(USERNAME)),
+                                                "add role")),
+                delete(ADMIN, "Takes a role from a user, or from all")
+                        .at(ROLES)
+                        .takes(ROLE, SOME_USER)
+                        .async(this::revokeRole),
+                get(ADMIN, "Lists roles with their users")
+                        .at("/v1/auth/roles", "/v3/auth/role/list")
+                        .takes(LIST_SEARCH, SOME_USER, SOME_ROLE, REQUIRED_PAGE)
+                        .immediate(this::roles),
+                get(ADMIN, "Lists the names of roles that contain a text")
+                        .at("/v1/auth/roles/search", "/v3/auth/role/search")
+                        .takes(ROLE)
+                        .immediate(
+                                r ->
+                                        names(
+                                                r,
+                                                accounts.roles(r.caller()),
+                                                Membership::role,
+                                                r.get(ROLE))),
+                post(ADMIN, "Gives a role a permission")
+                        .at(PERMISSIONS)
+                        .takes(PERMISSION)
+                        .async(
+                                r ->
+                                        done(
+                                                r,
+                                                accounts.grant(r.caller(), r.get(PERMISSION)),
+                                                "add permission")),
+                delete(ADMIN, "Takes a permission from a role")
+                        .at(PERMISSIONS)
+                        .takes(PERMISSION)
+                        .async(
+                                r ->
+                                        done(
+                                                r,
+                                                accounts.revoke(r.caller(), r.get(PERMISSION)),
+                                                "delete permission")),
+                get(ADMIN, "Tells whether a role has a permission")
+                        .at(PERMISSIONS)
+                        .takes(PERMISSION)
+                        .immediate(
+                                r ->
+                                        Results.flag(
+                                                accounts.permissions(r.caller())
+                                                        .contains(r.get(PERMISSION)))),
+                get(ADMIN, "Lists permissions")
+                        .at("/v1/auth/permissions")
+                        .when(
+                                raw("search")
+                                        .known("accurate", "blur")
+                                        .optional()
+                                        .map(Optional::isPresent))
+                        .takes(SEARCH, SOME_ROLE, REQUIRED_PAGE)
+                        .immediate(this::permissions),
+                get(ADMIN, "Lists permissions")
+                        .at("/v3/auth/permission/list")
+                        .takes(SEARCH, SOME_ROLE, REQUIRED_PAGE)
+                        .immediate(this::permissions));
+    }
+
+    /** Consoles expect the refusal with status 200. */
+    private CompletionStage<HttpResponse> createFirstAdmin(Request request) {
+        HttpResponse hasAdmin =
+                request.api() == Api.AUTH_V1
+                        ? ResultsV1.text(409, HAS_ADMIN)
+                        : ResultsV1.refusal(409, HAS_ADMIN + ".");
+        if (!isOpen) {
+            return completedStage(hasAdmin);
+        }
+        Function<String, HttpResponse> login =
+                password ->
+                        Responses.object(
+                                request,
+                                json ->
+                                        json.text("username", User.FIRST_ADMIN)
+                                                .text("password", password));
+        return Responses.recover(
+                accounts.createFirstAdmin(request.caller(), request.get(FIRST_PASSWORD))
+                        .thenApply(login),
+                Fault.FailedPrecondition.class,
+                _ -> hasAdmin);
+    }
+
+    private CompletionStage<HttpResponse> changePassword(Request request) {
+        var changed =
+                accounts.changePassword(
+                        request.caller(), request.get(USERNAME), request.get(NEW_PASSWORD));
+        return done(request, changed, "update user");
+    }
+
+    /** Only v1 removes the role of administrators as a whole. Source: Nacos 2.5.1. */
+    private CompletionStage<HttpResponse> revokeRole(Request request) {
+        Optional<String> user = request.get(SOME_USER);
+        String role = request.get(ROLE);
+        return done(
+                request,
+                user.isPresent()
+                        ? accounts.revokeRole(request.caller(), role, user.get())
+                        : accounts.removeRole(request.caller(), role, request.api() == Api.AUTH_V1),
+                "delete role of user " + user.orElse(""));
+    }
+
+    private HttpResponse users(Request request) {
+        return page(
+                request,
+                accounts.users(request.caller()).stream()
+                        .filter(
+                                one ->
+                                        matches(
+                                                request.get(LIST_SEARCH),
+                                                request.get(SOME_USER),
+                                                one.name())),
+                (json, user) -> json.text("username", user.name()).text("password", HIDDEN));
+    }
+
+    private HttpResponse roles(Request request) {
+        String search = request.get(LIST_SEARCH);
+        return page(
+                request,
+                accounts.roles(request.caller()).stream()
+                        .filter(one -> matches(search, request.get(SOME_USER), one.user()))
+                        .filter(one -> matches(search, request.get(SOME_ROLE), one.role())),
+                (json, one) -> json.text("role", one.role()).text("username", one.user()));
+    }
+
+    private HttpResponse permissions(Request request) {
+        return page(
+                request,
+                accounts.permissions(request.caller()).stream()
+                        .filter(
+                                one ->
+                                        matches(
+                                                request.get(SEARCH),
+                                                request.get(SOME_ROLE),
+                                                one.role())),
+                (json, one) ->
+                        json.text("role", one.role())
+                                .text("resource", one.resource())
+                                .text("action", one.action()));
+    }
+
+    private static Field<String> search() {
+        return exact("search").known("accurate", "blur").about("with blur, a star is any text");
+    }
+
+    private static boolean matches(String search, Optional<String> pattern, String value) {
+        return pattern.isEmpty()
+                || (search.equals("blur")
+                        ? Wildcard.matches(pattern.get(), value)
+                        : pattern.get().equals(value));
+    }
+
+    private static <T> HttpResponse page(
+            Request request, Stream<T> all, BiConsumer<JsonWriter, T> members) {
+        Page<T> page = Page.of(all.toList(), request.get(REQUIRED_PAGE));
+        return Responses.object(request, json -> Results.pageMembers(json, page, members));
+    }
+
+    private static <T> HttpResponse names(
+            Request request, Collection<T> all, Function<T, String> name, String part) {
+        List<String> found =
+                all.stream().map(name).filter(one -> one.contains(part)).distinct().toList();
+        return Responses.json(request, JsonWriter.array(found, JsonWriter::element));
+    }
+
+    private static CompletionStage<HttpResponse> done(
+            Request request, CompletionStage<Void> change, String action) {
+        String text = action + " ok!";
+        return change.thenApply(
+                _ -> request.api() == Api.AUTH_V1 ? ResultsV1.text(200, text) : Results.text(text));
+    }
+}

@@ -1,0 +1,59 @@
+package dev.pharos.server.api.auth;
+
+import static dev.pharos.server.api.endpoint.Access.ADMIN;
+import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
+import static dev.pharos.server.api.endpoint.Field.text;
+
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.service.Page;
+import dev.pharos.server.service.account.AuditService;
+import java.util.List;
+
+/** The last changes with their authors, newest first. Nacos has no such endpoints. */
+public record AuditEndpoints(AuditService audit) implements Endpoints {
+    private static final Param<AuditService.Filter> FILTER =
+            Param.of(
+                    text("user").or(""),
+                    text("text").or(""),
+                    text("subject").or(""),
+                    AuditService.Filter::new);
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                get(ADMIN, "Lists the audit trail")
+                        .at("/v3/auth/audit")
+                        .takes(PAGE)
+                        .blocking(this::list),
+                get(USER, "Finds entries of the audit trail")
+                        .at("/v3/console/ops/audit")
+                        .takes(FILTER, PAGE)
+                        .blocking(this::find));
+    }
+
+    private HttpResponse list(Request request) {
+        return Results.page(
+                Page.of(audit.changes(request.caller()), request.get(PAGE)),
+                (json, one) -> write(json.number("time", one.atMillis()), one));
+    }
+
+    private HttpResponse find(Request request) {
+        return Results.page(
+                Page.of(audit.changes(request.caller(), request.get(FILTER)), request.get(PAGE)),
+                (json, one) ->
+                        write(json.text("number", one.id()).number("at", one.atMillis()), one));
+    }
+
+    private static void write(JsonWriter json, AuditService.Change change) {
+        json.text("user", change.author().user())
+                .text("ip", change.author().ip())
+                .text("change", change.change());
+    }
+}

@@ -1,0 +1,130 @@
+package dev.pharos.server.api.auth;
+
+import static dev.pharos.server.api.endpoint.Access.ANYONE;
+import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Field.exact;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.api.endpoint.Api;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Field;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpCall;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.Responses;
+import dev.pharos.server.api.response.ResultsV1;
+import dev.pharos.server.service.account.AccountService;
+import dev.pharos.server.service.account.LoginService;
+import dev.pharos.server.service.account.LoginService.Session;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.StageFailures;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Logins of all API generations.
+ *
+ * <p>Where clients need no login, the paths of v1 accept any user and password, because several
+ * SDKs do not work without a token. The token that they get then stands for no login. The path of
+ * v3 does so for the Java SDK alone, which would else repeat its login for ever, and cost a hash
+ * each time; people and scripts learn there whether a password is right.
+ *
+ * <p>Source: Nacos 2.5.1 and 3.0.3.
+ *
+ * @param needsLogin whether clients need a login
+ */
+public record LoginEndpoints(LoginService logins, AccountService accounts, boolean needsLogin)
+        implements Endpoints {
+    private static final int NO_LOGIN_SECONDS = 18_000;
+
+    private static final Param<Optional<String>> PASSWORD = exact("password").optional();
+    private static final Param<String> OLD_PASSWORD = exact("oldPassword").required();
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                post(ANYONE, "Logs in, and returns an access token")
+                        .at("/v1/auth/login", "/v1/auth/users/login", "/v3/auth/user/login")
+                        .takes(AccountEndpoints.USERNAME, PASSWORD)
+                        .async(this::login),
+                put(USER, "Changes the own password by the old one; code tells the result")
+                        .at("/v1/auth/password", "/v1/auth/users/password")
+                        .takes(OLD_PASSWORD, AccountEndpoints.NEW_PASSWORD)
+                        .async(this::changePassword));
+    }
+
+    /** The SDK logs in without headers of its own. Source: HttpLoginProcessor of Nacos 3.0.3. */
+    private static boolean isJavaSdk(HttpCall call) {
+        String agent = call.header("User-Agent").orElse("");
+        return agent.startsWith("Java/") || agent.startsWith("Nacos-Java-Client");
+    }
+
+    /** Clients look at the status of a refusal, and people at its text. */
+    private CompletionStage<HttpResponse> login(Request request) {
+        String user = request.get(AccountEndpoints.USERNAME);
+        if (needsLogin || (request.api() == Api.AUTH_V3 && !isJavaSdk(request.call()))) {
+            return Responses.recover(
+                    attempt(request, user),
+                    Fault.Unauthenticated.class,
+                    fault -> HttpResponse.text(403, fault.message()));
+        }
+        return request.get(PASSWORD).isEmpty()
+                ? CompletableFuture.completedStage(noLogin(user))
+                : attempt(request, user)
+                        .exceptionallyCompose(failure -> withoutLogin(user, failure));
+    }
+
+    /** Lets the client in, but not an administrator whose login only has to be repeated. */
+    private CompletionStage<HttpResponse> withoutLogin(String user, Throwable failure) {
+        boolean isWrong =
+                StageFailures.fault(failure).orElse(null) instanceof Fault.Unauthenticated;
+        return isWrong || !logins.isAdmin(user)
+                ? CompletableFuture.completedStage(noLogin(user))
+                : CompletableFuture.failedStage(failure);
+    }
+
+    private CompletionStage<HttpResponse> attempt(Request request, String user) {
+        String password =
+                request.get(PASSWORD).orElseThrow(() -> Field.invalid("password", "", "a value"));
+        return logins.login(request.socketIp(), user, password).thenApply(LoginEndpoints::response);
+    }
+
+    private CompletionStage<HttpResponse> changePassword(Request request) {
+        Caller caller = request.caller();
+        if (caller.user().isEmpty()) {
+            throw new FaultException(new Fault.Unauthenticated("log in first"));
+        }
+        String password = request.get(AccountEndpoints.NEW_PASSWORD);
+        return Responses.recover(
+                logins.check(request.socketIp(), caller.user(), request.get(OLD_PASSWORD))
+                        .thenCompose(user -> accounts.changePassword(caller, user.name(), password))
+                        .thenApply(_ -> ResultsV1.text(200, "Update password success")),
+                Fault.Unauthenticated.class,
+                _ -> ResultsV1.text(401, "Old password is invalid"));
+    }
+
+    private static HttpResponse response(Session session) {
+        return response(session.token(), session.seconds(), session.isAdmin(), session.user());
+    }
+
+    private static HttpResponse noLogin(String user) {
+        return response(HttpAuthenticator.NO_LOGIN, NO_LOGIN_SECONDS, true, user);
+    }
+
+    private static HttpResponse response(String token, long seconds, boolean isAdmin, String user) {
+        byte[] json =
+                JsonWriter.object(
+                        members ->
+                                members.text("accessToken", token)
+                                        .number("tokenTtl", seconds)
+                                        .flag("globalAdmin", isAdmin)
+                                        .text("username", user));
+        return HttpResponse.json(200, json).withHeader("Authorization", "Bearer " + token);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.pharos.server.api.config;
+
+import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Api.CONFIG_V1;
+import static dev.pharos.server.api.endpoint.Field.text;
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import dev.pharos.core.config.Capacity;
+import dev.pharos.core.config.Capacity.Kind;
+import dev.pharos.core.config.Capacity.Subject;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Field;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.ConfigJson;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.ConfigResponses;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.api.response.ResultsV1;
+import dev.pharos.server.service.config.CapacityService;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/** Limits of groups and namespaces. Source: Nacos 2.5.1 and 3.0.3. */
+public record CapacityEndpoints(CapacityService capacities) implements Endpoints {
+    private static final String[] PATHS = {"/v1/cs/capacity", "/v3/admin/cs/capacity"};
+    private static final String LIMITS = "quota, maxSize, maxAggrCount, maxAggrSize";
+
+    /** A namespace takes precedence over a group; in v1 a blank group stands for all. */
+    private static final Param<Optional<Subject>> SUBJECT =
+            Param.of(
+                    text("namespaceId")
+                            .optional()
+                            .in(CONFIG_V1, text("tenant").nonBlank().optional()),
+                    text("groupName").optional().in(CONFIG_V1, text("group").optional()),
+                    CapacityEndpoints::subject);
+
+    private static final Param<Optional<Integer>> QUOTA = text("quota").integer().optional();
+    private static final Param<Optional<Integer>> SIZE = text("maxSize").integer().optional();
+    private static final Param<Optional<Integer>> PARTS = text("maxAggrCount").integer().optional();
+    private static final Param<Optional<Integer>> PART_SIZE =
+            text("maxAggrSize").integer().optional();
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                get(USER, "Shows the limits and the usage of a namespace or else of a group")
+                        .at(PATHS)
+                        .takes(SUBJECT)
+                        .immediate(this::read),
+                post(USER, "Sets limits of a namespace or else of a group")
+                        .at(PATHS)
+                        .takes(SUBJECT, QUOTA, SIZE, PARTS, PART_SIZE)
+                        .async(this::limit));
+    }
+
+    private HttpResponse read(Request request) {
+        Subject subject = request.get(SUBJECT).orElse(null);
+        if (subject == null) {
+            return missing(request, subjects(request), ResultsV1.NO_DATA);
+        }
+        Consumer<JsonWriter> members =
+                json ->
+                        ConfigJson.capacity(
+                                        json,
+                                        capacities.capacity(subject),
+                                        capacities.usage(subject))
+                                .text(name(request, subject.kind()), subject.name());
+        return request.api() == CONFIG_V1
+                ? ConfigResponses.result(200, 200, null, json -> json.object("data", members))
+                : Results.object(members);
+    }
+
+    private CompletionStage<HttpResponse> limit(Request request) {
+        Subject subject = request.get(SUBJECT).orElse(null);
+        var update =
+                new Capacity.Update(
+                        request.get(QUOTA),
+                        request.get(SIZE),
+                        request.get(PARTS),
+                        request.get(PART_SIZE));
+        if (subject == null || update.isEmpty()) {
+            return completedStage(
+                    missing(
+                            request,
+                            subject == null ? subjects(request) : LIMITS,
+                            json -> json.flag("data", false)));
+        }
+        String message =
+                "successfully updated the capacity information configuration of %s to %s"
+                        .formatted(name(request, subject.kind()), subject.name());
+        HttpResponse done =
+                request.api() == CONFIG_V1
+                        ? ConfigResponses.result(200, 200, message, json -> json.flag("data", true))
+                        : Results.flag(true);
+        return capacities.limit(request.caller(), subject, update).thenApply(_ -> done);
+    }
+
+    private static Optional<Subject> subject(Optional<String> namespace, Optional<String> group) {
+        return namespace
+                .map(id -> new Subject(Kind.NAMESPACE, Namespace.of(id).id()))
+                .or(() -> group.map(name -> new Subject(Kind.GROUP, name.strip())));
+    }
+
+    private static String name(Request request, Kind kind) {
+        if (request.api() == CONFIG_V1) {
+            return kind == Kind.GROUP ? "group" : "tenant";
+        }
+        return kind == Kind.GROUP ? "groupName" : "namespaceId";
+    }
+
+    private static String subjects(Request request) {
+        return name(request, Kind.GROUP) + ", " + name(request, Kind.NAMESPACE);
+    }
+
+    /** Refuses a request that has none of some parameters; v1 does so in its envelope. */
+    private static HttpResponse missing(Request request, String names, Consumer<JsonWriter> data) {
+        FaultException refusal = Field.invalid(names, "", "one of them");
+        if (request.api() != CONFIG_V1) {
+            throw refusal;
+        }
+        return ConfigResponses.result(400, 400, refusal.fault().message(), data);
+    }
+}

@@ -1,0 +1,89 @@
+package dev.pharos.server.api.config;
+
+import dev.pharos.core.config.Configuration;
+import dev.pharos.server.api.http.HttpCall;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.http.WrittenBody;
+import dev.pharos.server.api.json.ConfigJson;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.service.Page;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+
+/**
+ * Creates responses with many configurations. A long one is written while the client reads it: a
+ * few of them would fill the heap, and encoding one would hold up an event loop.
+ */
+public final class ConfigBodies {
+    private static final int WHOLE_MAX_CHARACTERS = 1 << 20;
+
+    /** Usual length of a configuration without its content. */
+    private static final long METADATA_CHARACTERS = 150;
+
+    private final Executor tasks;
+
+    /** {@code tasks} runs work that may block. */
+    public ConfigBodies(Executor tasks) {
+        this.tasks = tasks;
+    }
+
+    /** Returns a page; {@code members} writes those of one configuration with its content. */
+    public HttpResponse page(
+            HttpCall call,
+            Page<Configuration> page,
+            BiConsumer<JsonWriter, Configuration> members) {
+        return page(call, page, characters(page.items()), members);
+    }
+
+    /** Returns a page without contents. */
+    public HttpResponse pageWithoutContents(
+            HttpCall call,
+            Page<Configuration> page,
+            BiConsumer<JsonWriter, Configuration> members) {
+        return page(call, page, METADATA_CHARACTERS * page.items().size(), members);
+    }
+
+    private HttpResponse page(
+            HttpCall call,
+            Page<Configuration> page,
+            long aboutCharacters,
+            BiConsumer<JsonWriter, Configuration> members) {
+        BiConsumer<JsonWriter, Configuration> item =
+                (json, config) -> json.element(object -> members.accept(object, config));
+        return response(
+                call,
+                aboutCharacters,
+                "application/json",
+                out -> JsonWriter.object(out, json -> ConfigJson.pageMembers(json, page, item)));
+    }
+
+    /** Returns an archive of configurations, which {@code content} writes. */
+    public HttpResponse archive(
+            HttpCall call, List<Configuration> configs, WrittenBody.Content content) {
+        return response(call, characters(configs), "application/octet-stream", content);
+    }
+
+    private HttpResponse response(
+            HttpCall call, long aboutCharacters, String contentType, WrittenBody.Content content) {
+        if (aboutCharacters > WHOLE_MAX_CHARACTERS) {
+            return HttpResponse.of(contentType, WrittenBody.start(call, tasks, content));
+        }
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try {
+            content.writeTo(bytes);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return HttpResponse.of(200, contentType, bytes.toByteArray());
+    }
+
+    private static long characters(List<Configuration> configs) {
+        return configs.stream()
+                .mapToLong(config -> METADATA_CHARACTERS + config.content().text().length())
+                .sum();
+    }
+}

@@ -1,0 +1,147 @@
+package dev.pharos.server.api.config;
+
+import static dev.pharos.server.api.config.ConfigParams.CLIENT_TAG;
+import static dev.pharos.server.api.config.ConfigParams.KEY;
+import static dev.pharos.server.api.config.ConfigParams.READER;
+import static dev.pharos.server.api.endpoint.Access.USER;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigReader;
+import dev.pharos.core.config.ConfigView.SelectedVersion;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.ConfigResponses;
+import dev.pharos.server.api.response.ResultCode;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.api.response.ResultsV1;
+import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.spi.Caller;
+import java.net.URLEncoder;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+
+/** Gives clients without gRPC the content of a configuration, or of their gray release. */
+public record ConfigContentEndpoints(ConfigService configs) implements Endpoints {
+    /**
+     * The RFC 1123 format of Java writes the first nine days of a month with one digit, which HTTP
+     * clients refuse.
+     */
+    private static final DateTimeFormatter HTTP_DATE =
+            DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ENGLISH)
+                    .withZone(ZoneOffset.UTC);
+
+    /** Key of an encoded content among the cached forms of its configuration. */
+    private record Body(String md5) {}
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                get(USER, "Returns the content of a configuration as text")
+                        .at("/v1/cs/configs")
+                        .takes(KEY, READER)
+                        .immediate(this::readV1),
+                get(USER, "Returns the content of a configuration")
+                        .at("/v2/cs/config")
+                        .takes(KEY, READER)
+                        .immediate(this::readV2),
+                get(USER, "Returns the content of a configuration with its md5 and type")
+                        .at("/v3/client/cs/config")
+                        .takes(KEY, CLIENT_TAG)
+                        .immediate(this::readV3));
+    }
+
+    private HttpResponse readV1(Request request) {
+        Caller caller = request.caller();
+        ConfigKey key = request.get(KEY);
+        SelectedVersion found = configs.select(caller, key, request.get(READER)).orElse(null);
+        if (found == null) {
+            return ConfigResponses.text(404, "config data not exist\n");
+        }
+        ConfigContent content = found.content();
+        HttpResponse response =
+                ConfigResponses.uncached(
+                                HttpResponse.of(
+                                        200, ConfigResponses.PLAIN, body(caller, key, content)))
+                        .ofSharedBody()
+                        .withHeader("Config-Type", content.type())
+                        .withHeader("Content-MD5", content.md5())
+                        .withHeader("Last-Modified", date(found.modifiedMillis()));
+        if (found.gray().isEmpty() || !content.encryptedKey().isEmpty()) {
+            response = response.withHeader("Encrypted-Data-Key", content.encryptedKey());
+        }
+        return switch (found.gray().map(GrayRelease::rule).orElse(null)) {
+            case null -> response;
+            case GrayRelease.AddressRule _ -> response.withHeader("isBeta", "true");
+            case GrayRelease.TagRule(String tag) ->
+                    response.withHeader("tag", URLEncoder.encode(tag, UTF_8));
+        };
+    }
+
+    /** Encodes a content once for all its readers. */
+    private byte[] body(Caller caller, ConfigKey key, ConfigContent content) {
+        return configs.find(caller, key)
+                .map(
+                        view ->
+                                view.encoded(
+                                        new Body(content.md5()),
+                                        _ -> content.text().getBytes(UTF_8)))
+                .orElseGet(() -> content.text().getBytes(UTF_8));
+    }
+
+    static String date(long millis) {
+        return HTTP_DATE.format(Instant.ofEpochMilli(millis));
+    }
+
+    private HttpResponse readV2(Request request) {
+        ConfigKey key = request.get(KEY);
+        ConfigContent found =
+                configs.select(request.caller(), key, request.get(READER))
+                        .orElseThrow(
+                                () ->
+                                        new FaultException(
+                                                new Fault.NotFound(
+                                                        "configuration", key.toString())))
+                        .content();
+        return ConfigResponses.asJson(Results.text(found.text()))
+                .withHeader("Config-Type", found.type())
+                .withHeader("Content-MD5", found.md5());
+    }
+
+    /** Answers an absent configuration with status 200 and a code. Source: Nacos 3.0.3. */
+    private HttpResponse readV3(Request request) {
+        ConfigReader reader = new ConfigReader(request.ip(), request.get(CLIENT_TAG), false);
+        return configs.select(request.caller(), request.get(KEY), reader)
+                .map(found -> Results.object(json -> write(json, found)))
+                .orElseGet(() -> Results.of(ResultCode.NOT_FOUND, ResultsV1.NO_DATA));
+    }
+
+    private static void write(JsonWriter json, SelectedVersion found) {
+        GrayRelease.Rule rule = found.gray().map(GrayRelease::rule).orElse(null);
+        String encryptedKey = found.content().encryptedKey();
+        json.number("resultCode", 200)
+                .number("errorCode", 0)
+                .nullMember("message")
+                .nullMember("requestId")
+                .text("content", found.content().text())
+                .textOrNull(
+                        "encryptedDataKey",
+                        rule != null && encryptedKey.isEmpty() ? null : encryptedKey)
+                .text("contentType", found.content().type())
+                .text("md5", found.content().md5())
+                .number("lastModified", found.modifiedMillis())
+                .textOrNull("tag", rule instanceof GrayRelease.TagRule(String tag) ? tag : null)
+                .flag("beta", rule instanceof GrayRelease.AddressRule)
+                .flag("success", true);
+    }
+}

@@ -1,0 +1,104 @@
+package dev.pharos.server.api.config;
+
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.server.api.json.ConfigJson;
+import dev.pharos.server.api.json.JsonWriter;
+import org.jspecify.annotations.Nullable;
+
+/** JSON of configurations in API v3. Source: golden 52-admin-config-v3. */
+final class ConfigInfoJson {
+    private ConfigInfoJson() {}
+
+    /** Writes a configuration without its content, as lists show it. */
+    static void summary(JsonWriter json, Configuration config) {
+        summary(json, config.id(), config.key(), config.content().md5());
+        json.text("type", config.content().type())
+                .text("appName", config.metadata().app().orElse(""))
+                .number("createTime", config.created().atMillis())
+                .number("modifyTime", config.modified().atMillis());
+    }
+
+    /** Writes a configuration in the list of its namespace. */
+    static void listed(JsonWriter json, Configuration config) {
+        summary(json, 0, config.key(), null);
+        json.text("type", config.content().type())
+                .text("appName", config.metadata().app().orElse(""))
+                .number("createTime", 0)
+                .number("modifyTime", config.modified().atMillis());
+    }
+
+    /** Writes a configuration with its content and metadata. */
+    static void detail(JsonWriter json, Configuration config) {
+        summary(json, config);
+        json.text("content", config.content().text())
+                .textOrNull("desc", config.metadata().desc().orElse(null))
+                .text("encryptedDataKey", config.content().encryptedKey())
+                .textOrNull("createUser", orNull(config.modified().author().user()))
+                .textOrNull("createIp", config.modified().author().ip())
+                .textOrNull(
+                        "configTags",
+                        config.metadata().tags().map(tags -> String.join(",", tags)).orElse(null));
+    }
+
+    /** Writes the version for some clients. */
+    static void gray(JsonWriter json, ConfigKey key, GrayRelease gray) {
+        summary(json, gray.id(), key, gray.content().md5());
+        json.text("type", gray.content().type())
+                .text("appName", gray.app())
+                .number("createTime", gray.created().atMillis())
+                .number("modifyTime", gray.modified().atMillis())
+                .text("content", gray.content().text())
+                .nullMember("desc")
+                .textOrNull("encryptedDataKey", orNull(gray.content().encryptedKey()))
+                .nullMember("createUser")
+                .nullMember("createIp")
+                .nullMember("configTags")
+                .text("grayName", gray.rule().name())
+                .text("grayRule", ConfigJson.rule(gray.rule()));
+    }
+
+    /** Writes a history row without content, as lists show it. */
+    static void historyRow(JsonWriter json, HistoryRow row) {
+        historyRow(json, row, null, row.metadata());
+    }
+
+    /** Writes a history row with its content. */
+    static void historyRow(JsonWriter json, HistoryRow.RowWithBody withBody) {
+        HistoryRow row = withBody.row();
+        historyRow(json, row, withBody.body().content().md5(), withBody.body().metadata());
+        json.text("content", withBody.body().content().text())
+                .text("encryptedDataKey", withBody.body().content().encryptedKey())
+                .text("grayName", row.gray().map(GrayRelease.Rule::name).orElse(""))
+                .text("extInfo", ConfigJson.extInfo(row, withBody.body().metadata()));
+    }
+
+    /** Pads the operation like {@link ConfigJson}. */
+    private static void historyRow(
+            JsonWriter json, HistoryRow row, @Nullable String md5, ConfigMetadata metadata) {
+        summary(json, row.number(), row.key(), md5);
+        json.nullMember("type")
+                .text("appName", metadata.app().orElse(""))
+                .number("createTime", row.published().atMillis())
+                .number("modifyTime", row.changed().atMillis())
+                .text("srcIp", row.changed().author().ip())
+                .textOrNull("srcUser", orNull(row.changed().author().user()))
+                .text("opType", "%-10s".formatted(row.operation().letter()))
+                .text("publishType", row.gray().isPresent() ? "gray" : "formal");
+    }
+
+    private static void summary(JsonWriter json, long id, ConfigKey key, @Nullable String md5) {
+        json.text("id", Long.toString(id))
+                .text("namespaceId", key.namespace().id())
+                .text("groupName", key.group())
+                .text("dataId", key.dataId())
+                .textOrNull("md5", md5);
+    }
+
+    private static @Nullable String orNull(String text) {
+        return text.isEmpty() ? null : text;
+    }
+}

@@ -1,0 +1,239 @@
+package dev.pharos.server.api.config;
+
+import static dev.pharos.server.api.config.ConfigParams.APP;
+import static dev.pharos.server.api.config.ConfigParams.KEY;
+import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Api.CONFIG_V1;
+import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
+import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
+import static dev.pharos.server.api.endpoint.CommonParams.REQUIRED_PAGE;
+import static dev.pharos.server.api.endpoint.Field.raw;
+import static dev.pharos.server.api.endpoint.Field.text;
+
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.api.endpoint.Api;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.ConfigJson;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.ConfigResponses;
+import dev.pharos.server.api.response.Responses;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.api.response.ResultsV1;
+import dev.pharos.server.service.Page;
+import dev.pharos.server.service.config.ConfigSearch;
+import dev.pharos.server.service.config.ConfigService;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Finds configurations, and shows them to operators with their metadata. */
+public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) implements Endpoints {
+    private static final String V1 = "/v1/cs/configs";
+
+    private static final Param<Boolean> WILDCARDS =
+            text("search")
+                    .known("blur", "accurate")
+                    .about("with blur, a star is any text")
+                    .or("blur")
+                    .map(kind -> !kind.equals("accurate"));
+    private static final Param<ConfigSearch> SEARCH_V3 = ConfigParams.searchV3(WILDCARDS);
+
+    // In v1 and v2 the criteria may be empty, but not absent.
+    private static final Param<String> DATA_ID_FILTER = raw("dataId").required();
+    private static final Param<String> GROUP_FILTER = raw("group").required();
+    private static final Param<String> CONTENT_FILTER =
+            raw("config_detail")
+                    .about("part of the content")
+                    .required()
+                    .in(CONFIG_V1, Param.of(_ -> ""));
+    private static final Param<List<String>> TAGS = ConfigParams.list("config_tags");
+    private static final Param<List<String>> TYPES =
+            Param.<List<String>>of(_ -> List.of()).in(CONFIG_V1, ConfigParams.list("types"));
+    private static final Param<ConfigSearch> OLD_SEARCH =
+            Param.of(
+                    r ->
+                            new ConfigSearch(
+                                    r.get(NAMESPACE),
+                                    r.get(DATA_ID_FILTER),
+                                    r.get(GROUP_FILTER),
+                                    r.get(APP),
+                                    r.get(TAGS),
+                                    r.get(WILDCARDS) ? r.get(TYPES) : List.of(),
+                                    r.get(CONTENT_FILTER),
+                                    r.get(WILDCARDS)),
+                    WILDCARDS,
+                    NAMESPACE,
+                    DATA_ID_FILTER,
+                    GROUP_FILTER,
+                    CONTENT_FILTER,
+                    APP,
+                    TAGS,
+                    TYPES);
+    private static final Param<Boolean> WITHOUT_CONTENT = text("withContent").is("false");
+
+    /** Namespace that must be named. */
+    private static final Param<Namespace> LISTED =
+            text("namespaceId")
+                    .required()
+                    .in(CONFIG_V1, text("tenant").required())
+                    .map(Namespace::of);
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                get(USER, "Finds configurations")
+                        .at(V1)
+                        .when(text("search").is("accurate", "blur"))
+                        .takes(OLD_SEARCH, REQUIRED_PAGE, WITHOUT_CONTENT)
+                        .immediate(this::searchV1),
+                get(USER, "Finds configurations, also by their content")
+                        .at("/v2/cs/config/searchDetail")
+                        .takes(OLD_SEARCH, REQUIRED_PAGE)
+                        .blocking(request -> withContents(request, search(request), false)),
+                get(USER, "Finds configurations, also by their content")
+                        .at(
+                                "/v3/admin/cs/config/list",
+                                "/v3/console/cs/config/list",
+                                "/v3/console/cs/config/searchDetail")
+                        .takes(SEARCH_V3, PAGE)
+                        .blocking(
+                                r ->
+                                        Results.page(
+                                                configs.search(
+                                                        r.caller(), r.get(SEARCH_V3), r.get(PAGE)),
+                                                ConfigInfoJson::summary)),
+                get(USER, "Lists all configurations of a namespace, without their contents")
+                        .at(
+                                "/v1/cs/history/configs",
+                                "/v2/cs/history/configs",
+                                "/v3/admin/cs/history/configs",
+                                "/v3/console/cs/history/configs")
+                        .takes(LISTED)
+                        .blocking(this::all),
+                get(USER, "Shows a configuration with its metadata")
+                        .at(V1)
+                        .when(text("show").is("all"))
+                        .takes(KEY)
+                        .immediate(
+                                r ->
+                                        ConfigResponses.json(
+                                                formal(r)
+                                                        .map(ConfigJson::object)
+                                                        .orElse(new byte[0]))),
+                get(USER, "Shows a configuration with its metadata")
+                        .at("/v3/admin/cs/config", "/v3/console/cs/config")
+                        .takes(KEY)
+                        .immediate(this::detail),
+                get(USER, "Shows the metadata of a configuration")
+                        .at("/v1/cs/configs/catalog")
+                        .takes(KEY)
+                        .immediate(
+                                request ->
+                                        resultV1(
+                                                null,
+                                                formal(request),
+                                                ConfigJson::metadataWithType)),
+                get(USER, "Shows the gray release by addresses")
+                        .at(V1)
+                        .when(text("beta").is("true"))
+                        .takes(KEY)
+                        .immediate(this::betaV1),
+                get(USER, "Shows the gray release by addresses")
+                        .at("/v3/admin/cs/config/beta", "/v3/console/cs/config/beta")
+                        .takes(KEY)
+                        .immediate(this::betaV3));
+    }
+
+    private Page<Configuration> search(Request request) {
+        return configs.search(
+                request.caller(), request.get(OLD_SEARCH), request.get(REQUIRED_PAGE));
+    }
+
+    private HttpResponse searchV1(Request request) {
+        Page<Configuration> page = search(request);
+        return ConfigResponses.asJson(
+                request.get(WITHOUT_CONTENT)
+                        ? bodies.pageWithoutContents(
+                                request.call(), page, ConfigJson::searchResultWithoutContent)
+                        : withContents(request, page, !request.get(TAGS).isEmpty()));
+    }
+
+    private HttpResponse withContents(Request request, Page<Configuration> page, boolean isByTag) {
+        boolean hasWildcards = request.get(WILDCARDS);
+        return bodies.page(
+                request.call(),
+                page,
+                (json, config) -> ConfigJson.searchResult(json, config, hasWildcards, isByTag));
+    }
+
+    private HttpResponse all(Request request) {
+        var all = configs.all(request.caller(), request.get(LISTED));
+        return Responses.json(
+                request,
+                JsonWriter.objects(
+                        all,
+                        request.api().generation() == 3
+                                ? ConfigInfoJson::listed
+                                : ConfigJson::listed));
+    }
+
+    /** A console asks whether a configuration exists before it creates one. */
+    private HttpResponse detail(Request request) {
+        Optional<Configuration> found = formal(request);
+        if (found.isEmpty() && request.api() == Api.ADMIN_V3) {
+            throw new FaultException(
+                    new Fault.NotFound("configuration", request.get(KEY).toString()));
+        }
+        return found.map(one -> Results.object(json -> ConfigInfoJson.detail(json, one)))
+                .orElseGet(Results::none);
+    }
+
+    private HttpResponse betaV1(Request request) {
+        return resultV1(
+                "query beta ok",
+                beta(request),
+                (json, gray) ->
+                        ConfigJson.beta(
+                                json,
+                                request.get(KEY),
+                                gray,
+                                ((GrayRelease.AddressRule) gray.rule()).ips()));
+    }
+
+    private HttpResponse betaV3(Request request) {
+        ConfigKey key = request.get(KEY);
+        Fault missing = new Fault.NotFound("beta version of configuration", key.toString());
+        GrayRelease gray = beta(request).orElseThrow(() -> new FaultException(missing));
+        return Results.object(json -> ConfigInfoJson.gray(json, key, gray));
+    }
+
+    private Optional<Configuration> formal(Request request) {
+        return configs.find(request.caller(), request.get(KEY))
+                .flatMap(view -> view.value().formal());
+    }
+
+    private Optional<GrayRelease> beta(Request request) {
+        return configs.find(request.caller(), request.get(KEY))
+                .flatMap(view -> view.value().gray(GrayRelease.AddressRule.NAME))
+                .filter(gray -> gray.rule() instanceof GrayRelease.AddressRule);
+    }
+
+    private static <T> HttpResponse resultV1(
+            @Nullable String message, Optional<T> found, BiConsumer<JsonWriter, T> members) {
+        Consumer<JsonWriter> data =
+                json -> json.object("data", one -> members.accept(one, found.orElseThrow()));
+        return ConfigResponses.result(
+                200, 200, message, found.isPresent() ? data : ResultsV1.NO_DATA);
+    }
+}

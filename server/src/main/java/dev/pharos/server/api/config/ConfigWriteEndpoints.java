@@ -1,0 +1,185 @@
+package dev.pharos.server.api.config;
+
+import static dev.pharos.server.api.config.ConfigParams.CONDITION;
+import static dev.pharos.server.api.config.ConfigParams.KEY;
+import static dev.pharos.server.api.config.ConfigParams.TAG;
+import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Api.CONFIG_V1;
+import static dev.pharos.server.api.endpoint.Field.exact;
+import static dev.pharos.server.api.endpoint.Field.header;
+import static dev.pharos.server.api.endpoint.Field.text;
+
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.text.CommaList;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.response.ConfigResponses;
+import dev.pharos.server.api.response.Responses;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.config.PublishRequest;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Publishes and removes configurations. */
+public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
+    private static final String V1 = "/v1/cs/configs";
+    private static final String[] PATHS = {
+        V1, "/v2/cs/config", "/v3/admin/cs/config", "/v3/console/cs/config"
+    };
+    private static final String NO_BETA = "remove beta data error";
+
+    private static final Param<String> CONTENT = exact("content").required();
+    private static final Param<String> TYPE =
+            text("type").about("text, json, xml, yaml, html, properties or toml").or("");
+    private static final Param<String> ENCRYPTED_KEY = text("encryptedDataKey").or("");
+    private static final Param<String> AUTHOR =
+            text("srcUser").or("").in(CONFIG_V1, text("src_user").or(""));
+    private static final Param<Boolean> ACCEPTS_BLANK =
+            Param.of(_ -> false)
+                    .in(
+                            CONFIG_V1,
+                            text("acceptsBlank").about("for pharos migrate import").is("true"));
+    private static final Param<Optional<GrayRelease.Rule>> GRAY =
+            Param.of(
+                    header("betaIps")
+                            .about("addresses of a gray release")
+                            .nonBlank()
+                            .<GrayRelease.Rule>as(GrayRelease.AddressRule::new)
+                            .optional(),
+                    TAG,
+                    (addresses, tag) -> addresses.or(() -> tag.map(GrayRelease.TagRule::new)));
+
+    private static final Param<Optional<String>> APP_NAME = text("appName").optional();
+    private static final Param<Optional<List<String>>> TAGS =
+            text("configTags")
+                    .as(CommaList::parse)
+                    .optional()
+                    .in(CONFIG_V1, text("config_tags").as(CommaList::parse).optional());
+    private static final Param<Optional<String>> DESC = text("desc").optional();
+    private static final Param<Optional<String>> USE = text("use").optional();
+    private static final Param<Optional<String>> EFFECT = text("effect").optional();
+    private static final Param<Optional<String>> SCHEMA = text("schema").optional();
+    private static final Param<ConfigMetadata> DESCRIPTION =
+            Param.of(
+                    r ->
+                            new ConfigMetadata(
+                                    r.get(APP_NAME),
+                                    r.get(TAGS),
+                                    r.get(DESC),
+                                    r.get(USE),
+                                    r.get(EFFECT),
+                                    r.get(SCHEMA)),
+                    APP_NAME,
+                    TAGS,
+                    DESC,
+                    USE,
+                    EFFECT,
+                    SCHEMA);
+
+    private static final Param<List<Long>> IDS =
+            text("ids")
+                    .longIntegers()
+                    .required()
+                    .in(
+                            CONFIG_V1,
+                            Param.of(
+                                    text("ids").required(),
+                                    text("ids").longIntegers().or(List.of()),
+                                    (_, ids) -> ids));
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                post(USER, "Publishes a configuration, or a gray release of it")
+                        .at(PATHS)
+                        .takes(
+                                KEY,
+                                CONTENT,
+                                TYPE,
+                                DESCRIPTION,
+                                GRAY,
+                                CONDITION,
+                                AUTHOR,
+                                ENCRYPTED_KEY,
+                                ACCEPTS_BLANK)
+                        .async(this::publish),
+                delete(USER, "Removes a configuration, or its gray release with a tag")
+                        .at(PATHS)
+                        .takes(KEY, TAG)
+                        .async(this::remove),
+                delete(USER, "Removes configurations by their ids")
+                        .at(V1)
+                        .when(text("delType").is("ids"))
+                        .takes(IDS)
+                        .async(
+                                r ->
+                                        configs.removeAll(r.caller(), r.get(IDS))
+                                                .thenApply(_ -> resultV1(200, null))),
+                delete(USER, "Removes configurations by their ids")
+                        .at("/v3/admin/cs/config/batch", "/v3/console/cs/config/batchDelete")
+                        .takes(IDS)
+                        .async(r -> Responses.done(r, configs.removeAll(r.caller(), r.get(IDS)))),
+                delete(USER, "Stops the gray release by addresses")
+                        .at(V1)
+                        .when(text("beta").is("true"))
+                        .takes(KEY)
+                        .async(this::removeBetaV1),
+                delete(USER, "Stops the gray release by addresses")
+                        .at("/v3/admin/cs/config/beta", "/v3/console/cs/config/beta")
+                        .takes(KEY)
+                        .async(this::removeBeta));
+    }
+
+    private CompletionStage<HttpResponse> publish(Request request) {
+        PublishRequest publish =
+                new PublishRequest(
+                        request.get(KEY),
+                        request.get(CONTENT),
+                        request.get(TYPE),
+                        request.get(ENCRYPTED_KEY),
+                        request.get(DESCRIPTION),
+                        request.get(GRAY),
+                        request.get(CONDITION),
+                        request.get(AUTHOR),
+                        request.get(ACCEPTS_BLANK));
+        return Responses.done(request, configs.publish(request.caller(), publish));
+    }
+
+    private CompletionStage<HttpResponse> remove(Request request) {
+        Optional<String> tag = request.get(TAG);
+        return Responses.done(
+                request,
+                tag.isPresent()
+                        ? configs.removeTag(request.caller(), request.get(KEY), tag.get())
+                        : configs.remove(request.caller(), request.get(KEY)));
+    }
+
+    private CompletionStage<HttpResponse> removeBetaV1(Request request) {
+        return configs.removeBeta(request.caller(), request.get(KEY))
+                .handle(
+                        (_, failure) ->
+                                failure == null
+                                        ? resultV1(200, "stop beta ok")
+                                        : resultV1(500, NO_BETA));
+    }
+
+    /** Answers status 200 and a code if there is no such release. Source: Nacos 3.0.3. */
+    private CompletionStage<HttpResponse> removeBeta(Request request) {
+        return Responses.recover(
+                Responses.done(request, configs.removeBeta(request.caller(), request.get(KEY))),
+                Fault.NotFound.class,
+                _ -> Results.failure(NO_BETA, json -> json.flag("data", false)));
+    }
+
+    private static HttpResponse resultV1(int code, @Nullable String message) {
+        return ConfigResponses.result(200, code, message, json -> json.flag("data", code == 200));
+    }
+}

@@ -1,0 +1,137 @@
+package dev.pharos.server.api.config;
+
+import static dev.pharos.server.api.config.ConfigParams.KEY;
+import static dev.pharos.server.api.endpoint.Access.ADMIN;
+import static dev.pharos.server.api.endpoint.Api.CONFIG_V1;
+import static dev.pharos.server.api.endpoint.CommonParams.AGGREGATION;
+import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
+import static dev.pharos.server.api.endpoint.Field.text;
+
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.ConfigJson;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.ConfigResponses;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.spi.ClientDirectory;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+
+/** Shows which clients listen to which configurations. */
+public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
+    private static final Param<String> IP = text("ip").required();
+    private static final Param<Optional<Long>> SAMPLE_TIME =
+            text("sampleTime").about("no effect").longInteger().optional();
+    private static final Param<Boolean> ALL =
+            text("all")
+                    .about("all namespaces, unless one is named")
+                    .flag()
+                    .or(false)
+                    .in(CONFIG_V1, text("all").is("true"));
+    private static final Param<Optional<String>> NAMED =
+            text("namespaceId").optional().in(CONFIG_V1, text("tenant").nonBlank().optional());
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                get(ADMIN, "Lists the addresses that listen to a configuration, with their md5")
+                        .at("/v1/cs/configs/listener")
+                        .takes(SAMPLE_TIME, KEY)
+                        .async(
+                                r ->
+                                        clients.listeners(r.get(KEY))
+                                                .thenApply(found -> statusV1(found, true))),
+                get(ADMIN, "Lists the addresses that listen to a configuration at this node")
+                        .at("/v1/cs/communication/configWatchers")
+                        .takes(KEY)
+                        .async(
+                                r ->
+                                        clients.local()
+                                                .listeners(r.get(KEY))
+                                                .thenApply(found -> statusV1(found, false))),
+                get(ADMIN, "Lists the addresses that listen to a configuration, with their md5")
+                        .at("/v3/admin/cs/config/listener", "/v3/console/cs/config/listener")
+                        .takes(AGGREGATION, KEY)
+                        .async(
+                                r ->
+                                        directory(r)
+                                                .listeners(r.get(KEY))
+                                                .thenApply(found -> status("config", found))),
+                get(ADMIN, "Lists the configurations that an address listens to")
+                        .at("/v1/cs/listener")
+                        .takes(SAMPLE_TIME, IP, NAMED, ALL)
+                        .async(this::listenedV1),
+                get(ADMIN, "Lists the configurations that an address listens to at this node")
+                        .at("/v1/cs/communication/watcherConfigs")
+                        .takes(IP)
+                        .async(
+                                r ->
+                                        listened(r, clients.local(), _ -> true)
+                                                .thenApply(found -> statusV1(found, false))),
+                get(ADMIN, "Lists the configurations that an address listens to")
+                        .at("/v3/admin/cs/listener", "/v3/console/cs/config/listener/ip")
+                        .takes(IP, NAMESPACE, NAMED, ALL, AGGREGATION)
+                        .async(this::listenedV3));
+    }
+
+    private CompletionStage<HttpResponse> listenedV1(Request request) {
+        Optional<String> named = request.get(NAMED);
+        Predicate<Namespace> isShown =
+                one ->
+                        named.map(ConfigJson.tenant(one)::equals)
+                                .orElse(request.get(ALL) || one.isPublic());
+        return listened(request, clients, isShown).thenApply(found -> statusV1(found, true));
+    }
+
+    private CompletionStage<HttpResponse> listenedV3(Request request) {
+        boolean isAll = request.get(ALL) && request.get(NAMED).isEmpty();
+        return listened(
+                        request,
+                        directory(request),
+                        one -> isAll || one.equals(request.get(NAMESPACE)))
+                .thenApply(found -> status("ip", found));
+    }
+
+    private static CompletionStage<Map<String, String>> listened(
+            Request request, ClientDirectory nodes, Predicate<Namespace> isShown) {
+        boolean isV3 = request.api().generation() == 3;
+        return nodes.listenedFrom(request.get(IP))
+                .thenApply(
+                        found -> {
+                            Map<String, String> shown = new TreeMap<>();
+                            for (ConfigKey key : found.keySet()) {
+                                if (isShown.test(key.namespace())) {
+                                    shown.put(ConfigJson.groupKey(key, isV3), found.get(key));
+                                }
+                            }
+                            return shown;
+                        });
+    }
+
+    private ClientDirectory directory(Request request) {
+        return request.get(AGGREGATION) ? clients : clients.local();
+    }
+
+    /** {@code lisenters} is misspelt on the wire. */
+    private static HttpResponse statusV1(Map<String, String> found, boolean isOfAllNodes) {
+        return ConfigResponses.json(
+                JsonWriter.object(
+                        json ->
+                                (isOfAllNodes ? json.number("collectStatus", 200) : json)
+                                        .texts("lisentersGroupkeyStatus", found)));
+    }
+
+    private static HttpResponse status(String query, Map<String, String> found) {
+        return Results.object(
+                json -> json.text("queryType", query).texts("listenersStatus", found));
+    }
+}

@@ -1,0 +1,89 @@
+package dev.pharos.server.api.config;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.service.config.ConfigService.ListenedConfig;
+import dev.pharos.server.spi.ChangeEvent;
+import dev.pharos.server.spi.PushChannel;
+import dev.pharos.server.spi.Subscriber;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** A parked long poll. It is answered once, at the first change of a configuration in its list. */
+final class LongPoll implements PushChannel {
+    private final Subscriber subscriber;
+    private final Map<ConfigKey, ListenedConfig> lines = new TreeMap<>();
+    private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
+
+    LongPoll(Subscriber subscriber, List<ListenedConfig> lines) {
+        this.subscriber = subscriber;
+        lines.forEach(line -> this.lines.put(line.key(), line));
+    }
+
+    @Override
+    public boolean offer(ChangeEvent event) {
+        if (response.isDone()) {
+            return false;
+        }
+        switch (event) {
+            case ChangeEvent.ServiceChanged _ -> {}
+            case ChangeEvent.ConfigChanged changed -> {
+                ListenedConfig line = lines.get(changed.key());
+                if (line != null) {
+                    changed(List.of(line));
+                    changed.acknowledgement().arrived();
+                }
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public Subscriber subscriber() {
+        return subscriber;
+    }
+
+    @Override
+    public String md5(ConfigKey key) {
+        ListenedConfig line = lines.get(key);
+        return line == null ? ConfigContent.NO_MD5 : line.md5();
+    }
+
+    Iterable<ConfigKey> keys() {
+        return lines.keySet();
+    }
+
+    CompletionStage<HttpResponse> response() {
+        return response;
+    }
+
+    /** Answers the poll if a comparison has found changes or has failed. */
+    void handleComparison(@Nullable List<ListenedConfig> changed, @Nullable Throwable failure) {
+        if (failure != null) {
+            refused(failure);
+        } else if (changed != null && !changed.isEmpty()) {
+            changed(changed);
+        }
+    }
+
+    boolean isAnswered() {
+        return response.isDone();
+    }
+
+    void refused(Throwable failure) {
+        response.completeExceptionally(failure);
+    }
+
+    private void changed(List<ListenedConfig> changed) {
+        response.complete(LongPolls.response(changed));
+    }
+
+    void unchanged() {
+        response.complete(LongPolls.response(List.of()));
+    }
+}

@@ -1,0 +1,155 @@
+package dev.pharos.server.api.config;
+
+import static dev.pharos.server.api.config.ConfigParams.READER;
+import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Field.header;
+import static dev.pharos.server.api.endpoint.Field.text;
+
+import dev.pharos.core.config.ConfigReader;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpCall;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.response.ConfigResponses;
+import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.config.ConfigService.ListenedConfig;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.Subscriber;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Long polling for 1.x clients.
+ *
+ * <p>A poll for a configuration that has changed is answered at once. Any other one is parked: it
+ * subscribes first and compares again afterwards, so that no change in between is lost.
+ */
+public final class LongPolls implements Endpoints {
+    private static final long HOLD_MIN_MILLIS = 10_000;
+
+    /** A client with a longer timeout gets an empty response after this time, and polls again. */
+    private static final long HOLD_MAX_MILLIS = 600_000;
+
+    /** Time before the client's timeout at which the response is sent. */
+    private static final long EARLIER_MILLIS = 500;
+
+    private static final Param<List<ListenedConfig>> LINES =
+            text("Listening-Configs")
+                    .about(ListenRequest.EXPECTED)
+                    .as(ListenRequest::parse)
+                    .required(ListenRequest.EXPECTED);
+    private static final Param<Optional<Long>> TIMEOUT =
+            header("Long-Pulling-Timeout")
+                    .about("milliseconds that the client waits")
+                    .longInteger()
+                    .optional();
+    private static final Param<Boolean> NO_WAIT =
+            header("Long-Pulling-Timeout-No-Hangup").is("true");
+
+    private final NodeRuntime runtime;
+    private final ConfigService configs;
+    private final Executor loop;
+    private final AtomicLong numbers = new AtomicLong();
+
+    public LongPolls(NodeRuntime runtime, ConfigService configs) {
+        this.runtime = runtime;
+        this.configs = configs;
+        this.loop = runtime.loop("long-poll");
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                post(USER, "Waits until one of some configurations differs from the client's")
+                        .at("/v1/cs/configs/listener")
+                        .takes(LINES, READER, TIMEOUT, NO_WAIT)
+                        .longPoll(this::listen));
+    }
+
+    private CompletionStage<HttpResponse> listen(Request request) {
+        List<ListenedConfig> lines = request.get(LINES);
+        ConfigReader reader = request.get(READER);
+        Caller caller = request.caller();
+        CompletionStage<List<ListenedConfig>> changed = configs.findChanged(caller, lines, reader);
+        Optional<Long> timeout = request.get(TIMEOUT);
+        if (timeout.isEmpty()) {
+            return changed.thenApply(LongPolls::shortAnswer);
+        }
+
+        long hold =
+                Math.clamp(timeout.get(), HOLD_MIN_MILLIS + EARLIER_MILLIS, HOLD_MAX_MILLIS)
+                        - EARLIER_MILLIS;
+        boolean mayPark = !request.get(NO_WAIT);
+        HttpCall call = request.call();
+        LongPoll poll = new LongPoll(subscriber(call, caller), lines);
+        return changed.thenCompose(
+                found -> {
+                    if (!found.isEmpty() || !mayPark) {
+                        return CompletableFuture.completedStage(response(found));
+                    }
+                    try {
+                        park(poll, caller, Duration.ofMillis(hold), call);
+                        var _ =
+                                configs.findChanged(caller, lines, reader)
+                                        .whenComplete(poll::handleComparison);
+                    } catch (FaultException refused) {
+                        poll.refused(refused);
+                    }
+                    return poll.response();
+                });
+    }
+
+    /**
+     * Sets up the clean-up before it subscribes, so that a poll that is refused half-way is removed
+     * too.
+     */
+    private void park(LongPoll poll, Caller caller, Duration hold, HttpCall call) {
+        NodeRuntime.Timer timer = runtime.after(hold, loop, poll::unchanged);
+        poll.response()
+                .whenComplete(
+                        (_, _) -> {
+                            timer.cancel();
+                            configs.removeChannel(poll);
+                        });
+        poll.keys().forEach(key -> configs.watch(caller, key, poll));
+        if (poll.isAnswered()) { // answered while it subscribed to the other configurations
+            configs.removeChannel(poll);
+        }
+        call.disconnected().thenRun(poll::unchanged);
+        call.shutdown().thenRun(poll::unchanged);
+    }
+
+    /** Returns the response for these changes; it is empty when there are none. */
+    static HttpResponse response(List<ListenedConfig> changed) {
+        String body = changed.isEmpty() ? "" : ListenRequest.encode(changed);
+        return ConfigResponses.uncached(ConfigResponses.json(body));
+    }
+
+    /**
+     * Response for clients from before long polling. They read one of two headers, which are there
+     * without a change too. Source: golden 21-config-v1-listener/short-*.
+     */
+    private static HttpResponse shortAnswer(List<ListenedConfig> changed) {
+        return response(List.of())
+                .withHeader("Probe-Modify-Response", ListenRequest.plain(changed))
+                .withHeader("Probe-Modify-Response-New", ListenRequest.encode(changed).strip());
+    }
+
+    private Subscriber subscriber(HttpCall call, Caller caller) {
+        return new Subscriber(
+                "poll-" + numbers.incrementAndGet(),
+                caller.ip(),
+                call.remote().getPort(),
+                caller.agent(),
+                caller.app());
+    }
+}

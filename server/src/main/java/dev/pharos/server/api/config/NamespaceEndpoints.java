@@ -1,0 +1,166 @@
+package dev.pharos.server.api.config;
+
+import static dev.pharos.server.api.endpoint.Access.ADMIN;
+import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Field.raw;
+import static dev.pharos.server.api.endpoint.Field.text;
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import dev.pharos.core.config.NamespaceDefinition;
+import dev.pharos.core.model.AllowedCharacters;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.api.endpoint.Api;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Field;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.json.NamespaceJson;
+import dev.pharos.server.api.response.Responses;
+import dev.pharos.server.api.response.ResultCode;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.service.config.NamespaceService;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Lists, creates, changes and removes namespaces in the APIs v2 and v3.
+ *
+ * @param formatV2 JSON of a namespace in v2, which depends on the port
+ */
+public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson formatV2)
+        implements Endpoints {
+    private static final String[] PATHS = {"/v2/console/namespace", "/v3/console/core/namespace"};
+    private static final String ADMIN_PATH = "/v3/admin/core/namespace";
+    private static final int ID_MAX = 64;
+
+    /** Source: Nacos 2.5.1. */
+    private static final String RESERVED = "@#$%^&*";
+
+    private static final Param<Namespace> ID = text("namespaceId").as(Namespace::of).required();
+    private static final Param<Namespace> CHECKED_ID =
+            ID.in(Api.CONSOLE_V3, text("customNamespaceId").as(Namespace::of).required());
+    private static final Param<String> ANY_ID =
+            raw("namespaceId").about("empty for the public one").required("an id");
+    private static final Param<String> NEW_ID =
+            raw("namespaceId")
+                    .about("empty for a random one")
+                    .as(NamespaceEndpoints::newId)
+                    .required("an id, which may be blank")
+                    .in(
+                            Api.CONSOLE_V3,
+                            text("customNamespaceId")
+                                    .about("random when absent")
+                                    .as(NamespaceEndpoints::newId)
+                                    .or(""));
+    private static final Param<String> NAME =
+            text("namespaceName").as(NamespaceEndpoints::name).required();
+    private static final Param<String> DESC = text("namespaceDesc").or("");
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                get(USER, "Lists the namespaces")
+                        .at("/v2/console/namespace/list", "/v3/console/core/namespace/list")
+                        .alsoFor(ADMIN, "/v3/admin/core/namespace/list")
+                        .immediate(
+                                r ->
+                                        Results.list(
+                                                namespaces.all(),
+                                                (json, one) -> write(r, json, one))),
+                get(USER, "Shows a namespace")
+                        .at(PATHS)
+                        .alsoFor(ADMIN, ADMIN_PATH)
+                        .takes(ANY_ID)
+                        .immediate(this::detail),
+                post(USER, "Creates a namespace")
+                        .at(PATHS)
+                        .alsoFor(ADMIN, ADMIN_PATH)
+                        .takes(NEW_ID, NAME, DESC)
+                        .async(this::create),
+                put(USER, "Changes the name and the description of a namespace")
+                        .at(PATHS)
+                        .alsoFor(ADMIN, ADMIN_PATH)
+                        .takes(ID, NAME, DESC)
+                        .async(this::update),
+                delete(USER, "Removes a namespace")
+                        .at(PATHS)
+                        .alsoFor(ADMIN, ADMIN_PATH)
+                        .takes(ID)
+                        .async(r -> Responses.done(r, namespaces.remove(r.caller(), r.get(ID)))),
+                get(USER, "Tells whether a namespace was created")
+                        .at("/v3/console/core/namespace/exist")
+                        .alsoFor(ADMIN, "/v3/admin/core/namespace/check")
+                        .takes(CHECKED_ID)
+                        .immediate(this::exists));
+    }
+
+    private HttpResponse exists(Request request) {
+        boolean exists = namespaces.find(request.get(CHECKED_ID)).isPresent();
+        return request.api() == Api.ADMIN_V3
+                ? Results.of(json -> json.number("data", exists ? 1 : 0))
+                : Results.flag(exists);
+    }
+
+    private HttpResponse detail(Request request) {
+        String id = request.get(ANY_ID);
+        NamespaceDefinition found =
+                namespaces
+                        .findAny(Namespace.of(id))
+                        .orElseThrow(
+                                () ->
+                                        new FaultException(
+                                                new Fault.NotFound(Fault.Topic.NAMESPACE, id)));
+        return Results.object(json -> write(request, json, found));
+    }
+
+    private CompletionStage<HttpResponse> create(Request request) {
+        String id = request.get(NEW_ID);
+        ResultCode code =
+                request.api() == Api.CONSOLE_V2
+                        ? ResultCode.NAMESPACE_INVALID
+                        : ResultCode.NAMESPACE_EXISTS;
+        HttpResponse existing = Results.refusal(400, code, "namespace " + id + " exists already");
+        if (!id.isEmpty() && namespaces.findAny(Namespace.of(id)).isPresent()) {
+            return completedStage(existing);
+        }
+        var created = namespaces.create(request.caller(), id, request.get(NAME), request.get(DESC));
+        return Responses.recover(
+                Responses.done(request, created), Fault.FailedPrecondition.class, _ -> existing);
+    }
+
+    /** Answers {@code true} if there is no such namespace. Source: Nacos 2.5.1 and 3.0.3. */
+    private CompletionStage<HttpResponse> update(Request request) {
+        var updated =
+                namespaces.update(
+                        request.caller(), request.get(ID), request.get(NAME), request.get(DESC));
+        return Responses.recover(
+                Responses.done(request, updated), Fault.NotFound.class, _ -> Results.flag(true));
+    }
+
+    private void write(Request request, JsonWriter json, NamespaceDefinition definition) {
+        NamespaceJson format = request.api() == Api.CONSOLE_V2 ? formatV2 : NamespaceJson.OF_3X;
+        format.members(json, definition, namespaces.configCount(definition.namespace()));
+    }
+
+    private static String newId(String sent) {
+        String id = sent.strip();
+        Optional<String> expected = AllowedCharacters.WORD.expected(id, ID_MAX);
+        if (!id.isEmpty() && expected.isPresent()) {
+            throw Field.invalid(Fault.Topic.NAMESPACE, "namespaceId", id, expected.get());
+        }
+        return id;
+    }
+
+    private static String name(String name) {
+        if (name.chars().anyMatch(c -> RESERVED.indexOf(c) >= 0)) {
+            throw Field.invalid("namespaceName", name, "none of " + RESERVED);
+        }
+        return name;
+    }
+}

@@ -1,0 +1,146 @@
+package dev.pharos.server.api.config;
+
+import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Field.raw;
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import dev.pharos.core.config.NamespaceDefinition;
+import dev.pharos.core.model.AllowedCharacters;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Field;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.json.NamespaceJson;
+import dev.pharos.server.api.response.Responses;
+import dev.pharos.server.api.response.ResultsV1;
+import dev.pharos.server.service.config.NamespaceService;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Lists, creates, changes and removes namespaces in API v1, which answers most refusals with {@code
+ * false}. Source: Nacos 2.5.1.
+ *
+ * @param format JSON of a namespace, which depends on the port
+ */
+public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson format)
+        implements Endpoints {
+    private static final String PATH = "/v1/console/namespaces";
+    private static final int ID_MAX = 128;
+    private static final HttpResponse TRUE = HttpResponse.json(200, "true");
+    private static final HttpResponse FALSE = HttpResponse.json(200, "false");
+
+    private static final Param<String> ID = raw("namespaceId").required();
+    private static final Param<Optional<String>> NEW_ID = raw("customNamespaceId").optional();
+    private static final Param<String> NAME = raw("namespaceName").required();
+    private static final Param<Namespace> CHANGED_ID =
+            raw("namespace").as(Namespace::of).required();
+    private static final Param<String> CHANGED_NAME = raw("namespaceShowName").required();
+    private static final Param<String> DESC = raw("namespaceDesc").or("");
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                get(USER, "Lists the namespaces").at(PATH).immediate(_ -> list()),
+                get(USER, "Tells whether a namespace exists")
+                        .at(PATH)
+                        .when(raw("checkNamespaceIdExist").is("true"))
+                        .takes(NEW_ID)
+                        .immediate(
+                                request ->
+                                        request.get(NEW_ID)
+                                                .map(this::exists)
+                                                .orElseGet(this::list)),
+                get(USER, "Shows a namespace")
+                        .at(PATH)
+                        .when(raw("show").is("all"))
+                        .takes(ID)
+                        .immediate(this::detail),
+                post(USER, "Creates a namespace")
+                        .at(PATH)
+                        .takes(NEW_ID, NAME, DESC)
+                        .async(this::create),
+                put(USER, "Changes the name and the description of a namespace")
+                        .at(PATH)
+                        .takes(CHANGED_ID, CHANGED_NAME, DESC)
+                        .async(this::update),
+                delete(USER, "Removes a namespace")
+                        .at(PATH)
+                        .takes(ID)
+                        .async(
+                                r ->
+                                        Responses.done(
+                                                r,
+                                                namespaces.remove(
+                                                        r.caller(), Namespace.of(r.get(ID))))));
+    }
+
+    private HttpResponse list() {
+        return ResultsV1.of(
+                json ->
+                        json.objects(
+                                "data", namespaces.all(), (item, one) -> write(item, one, format)));
+    }
+
+    private HttpResponse exists(String id) {
+        return !id.isBlank() && namespaces.findAny(Namespace.of(id)).isPresent() ? TRUE : FALSE;
+    }
+
+    /** Asked for by an empty id, the public namespace keeps it, also in 3.0.3. */
+    private HttpResponse detail(Request request) {
+        String id = request.get(ID);
+        NamespaceDefinition found =
+                namespaces
+                        .findAny(Namespace.of(id))
+                        .orElseThrow(
+                                () ->
+                                        new FaultException(
+                                                new Fault.NotFound(Fault.Topic.NAMESPACE, id)));
+        return Responses.object(
+                request, json -> write(json, found, id.isEmpty() ? NamespaceJson.OF_2X : format));
+    }
+
+    private CompletionStage<HttpResponse> create(Request request) {
+        String id = request.get(NEW_ID).orElse("");
+        if (request.get(NAME).isBlank()) {
+            return completedStage(FALSE);
+        }
+        // Nacos 3 refuses an id that earlier versions replaced.
+        Optional<String> expected = AllowedCharacters.WORD.expected(id, ID_MAX);
+        if (!id.isBlank() && format.equals(NamespaceJson.OF_3X) && expected.isPresent()) {
+            throw Field.invalid("customNamespaceId", id, expected.get());
+        }
+        if (!id.isBlank() && Namespace.of(id).isPublic()) {
+            return completedStage(TRUE); // it always exists
+        }
+        var created = namespaces.create(request.caller(), id, request.get(NAME), request.get(DESC));
+        return Responses.recover(
+                Responses.done(request, created), Fault.FailedPrecondition.class, _ -> FALSE);
+    }
+
+    /** An unknown namespace needs no change; a name that breaks the rules is refused. */
+    private CompletionStage<HttpResponse> update(Request request) {
+        var updated =
+                namespaces.update(
+                        request.caller(),
+                        request.get(CHANGED_ID),
+                        request.get(CHANGED_NAME),
+                        request.get(DESC));
+        var known =
+                Responses.recover(
+                        Responses.done(request, updated), Fault.NotFound.class, _ -> TRUE);
+        var valid = Responses.recover(known, Fault.Invalid.class, _ -> FALSE);
+        return Responses.recover(valid, Fault.TooLarge.class, _ -> FALSE);
+    }
+
+    private void write(JsonWriter json, NamespaceDefinition definition, NamespaceJson shown) {
+        shown.members(json, definition, namespaces.configCount(definition.namespace()));
+    }
+}

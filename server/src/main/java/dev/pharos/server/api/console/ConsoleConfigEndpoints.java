@@ -1,0 +1,292 @@
+package dev.pharos.server.api.console;
+
+import static dev.pharos.server.api.config.ConfigParams.APP;
+import static dev.pharos.server.api.config.ConfigParams.CONDITION;
+import static dev.pharos.server.api.config.ConfigParams.KEY;
+import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
+import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
+import static dev.pharos.server.api.endpoint.Field.exact;
+import static dev.pharos.server.api.endpoint.Field.raw;
+import static dev.pharos.server.api.endpoint.Field.text;
+
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.ConfigReader;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.text.CommaList;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.api.transfer.ConfigTransfers;
+import dev.pharos.server.service.Page;
+import dev.pharos.server.service.config.ConfigListService;
+import dev.pharos.server.service.config.ConfigSearch;
+import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.config.ConfigVersionService;
+import dev.pharos.server.service.config.ConfigVersions;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.ClientDirectory;
+import dev.pharos.server.spi.ClientDirectory.ListeningClient;
+import dev.pharos.server.spi.EncodedValue;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+
+/** Configurations, their versions, gray releases and listeners, for the web console. */
+public record ConsoleConfigEndpoints(
+        ConfigService configs,
+        ConfigListService lists,
+        ConfigVersionService versions,
+        ClientDirectory clients,
+        ConfigTransfers transfers)
+        implements Endpoints {
+    private static final Comparator<ListeningClient> BY_PROGRAM =
+            Comparator.comparing((ListeningClient one) -> one.client().app())
+                    .thenComparing(one -> AddressOrder.key(one.client().ip()))
+                    .thenComparing(one -> one.client().id());
+
+    private static final Param<String> DATA_ID = text("dataId").or("");
+    private static final Param<String> GROUP = text("groupName").or("");
+    private static final Param<String> TAG = text("configTags").or("");
+    private static final Param<String> TYPE = text("type").or("");
+    private static final Param<String> CONTENT = exact("content").or("");
+    private static final Param<Boolean> GRAY_ONLY = text("grayOnly").flag().or(false);
+    private static final Param<ConfigListService.Filter> FILTER =
+            Param.of(
+                    r ->
+                            new ConfigListService.Filter(
+                                    r.get(NAMESPACE),
+                                    r.get(DATA_ID),
+                                    r.get(GROUP),
+                                    r.get(APP),
+                                    r.get(TAG),
+                                    r.get(TYPE),
+                                    r.get(CONTENT),
+                                    r.get(GRAY_ONLY)),
+                    NAMESPACE,
+                    DATA_ID,
+                    GROUP,
+                    APP,
+                    TAG,
+                    TYPE,
+                    CONTENT,
+                    GRAY_ONLY);
+
+    private static final Param<Optional<String>> NEW_CONTENT = raw("content").optional();
+    private static final Param<Optional<String>> NEW_TYPE = text("type").optional();
+    private static final Param<Optional<String>> NEW_APP =
+            raw("appName").as(String::strip).optional();
+    private static final Param<Optional<List<String>>> NEW_TAGS =
+            raw("configTags").as(CommaList::parse).optional();
+    private static final Param<Optional<String>> NEW_DESC =
+            raw("desc").as(String::strip).optional();
+    private static final Param<ConfigVersionService.Edit> EDIT =
+            Param.of(
+                    r ->
+                            new ConfigVersionService.Edit(
+                                    r.get(NEW_CONTENT),
+                                    r.get(NEW_TYPE),
+                                    r.get(NEW_APP),
+                                    r.get(NEW_TAGS),
+                                    r.get(NEW_DESC)),
+                    NEW_CONTENT,
+                    NEW_TYPE,
+                    NEW_APP,
+                    NEW_TAGS,
+                    NEW_DESC);
+    private static final Param<Optional<Long>> BASE_ROW =
+            text("row").about("history row to roll back to").longInteger().optional();
+    private static final Param<Long> ROW = text("row").longInteger().required();
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                patch(USER, "Changes the named parts of a configuration, or rolls it back")
+                        .at("/v3/console/ops/config")
+                        .takes(KEY, EDIT, BASE_ROW, CONDITION)
+                        .blocking(this::edit),
+                get(USER, "Finds configurations by parts of their names and contents")
+                        .at("/v3/console/ops/config/list")
+                        .takes(FILTER, PAGE)
+                        .blocking(this::list),
+                get(USER, "Exports the configurations that a search finds, as a zip")
+                        .at("/v3/console/ops/config/export")
+                        .takes(FILTER)
+                        .blocking(this::export),
+                get(USER, "Finds removed configurations that the history still has")
+                        .at("/v3/console/ops/config/deleted")
+                        .takes(FILTER, PAGE)
+                        .blocking(this::deleted),
+                get(USER, "Lists the versions of a configuration")
+                        .at("/v3/console/ops/config/versions")
+                        .takes(KEY, PAGE)
+                        .immediate(this::listVersions),
+                get(USER, "Shows an earlier version of a configuration")
+                        .at("/v3/console/ops/config/version")
+                        .takes(KEY, ROW)
+                        .blocking(this::version),
+                get(USER, "Lists the gray releases of a configuration")
+                        .at("/v3/console/ops/config/gray")
+                        .takes(KEY)
+                        .immediate(
+                                request ->
+                                        Results.list(
+                                                grays(request),
+                                                ConsoleConfigEndpoints::writeRelease)),
+                get(USER, "Lists the listeners of a configuration, and counts those on gray")
+                        .at("/v3/console/ops/config/listeners")
+                        .takes(PAGE, KEY)
+                        .async(this::listeners));
+    }
+
+    private HttpResponse edit(Request request) {
+        ConfigKey key = request.get(KEY);
+        Caller caller = request.caller();
+        Optional<HistoryRow.Body> former =
+                request.get(BASE_ROW).map(row -> versions.version(caller, key, row));
+        versions.edit(caller, key, request.get(EDIT), former, request.get(CONDITION))
+                .toCompletableFuture()
+                .join();
+        return Results.flag(true);
+    }
+
+    private HttpResponse list(Request request) {
+        return Results.page(
+                Page.of(lists.find(request.caller(), request.get(FILTER)), request.get(PAGE)),
+                (json, one) ->
+                        writeKey(json, one.key())
+                                .text("id", Long.toString(one.id()))
+                                .text("type", one.content().type())
+                                .text("appName", one.metadata().app().orElse(""))
+                                .number("modifyTime", one.modified().atMillis()));
+    }
+
+    private HttpResponse export(Request request) {
+        Caller caller = request.caller();
+        Namespace namespace = request.get(NAMESPACE);
+        List<Long> ids =
+                lists.find(caller, request.get(FILTER)).stream().map(Configuration::id).toList();
+        if (ids.isEmpty()) {
+            throw new FaultException(new Fault.NotFound("configuration", "to export"));
+        }
+        ConfigSearch all = new ConfigSearch(namespace, "", "", "", List.of(), List.of(), false);
+        // Without ids, the export also names gray releases that have no formal version.
+        boolean isAll = ids.size() == configs.all(caller, namespace).size();
+        return transfers.export(request.call(), caller, isAll ? List.of() : ids, all, true);
+    }
+
+    private HttpResponse deleted(Request request) {
+        return Results.page(
+                Page.of(
+                        lists.findDeleted(request.caller(), request.get(FILTER)),
+                        request.get(PAGE)),
+                (json, row) -> writeStamp(writeKey(json, row.key()), row.changed()));
+    }
+
+    private JsonWriter writeKey(JsonWriter json, ConfigKey key) {
+        return json.text("namespaceId", key.namespace().id())
+                .text("groupName", key.group())
+                .text("dataId", key.dataId())
+                .number("grayCount", lists.grayCount(key));
+    }
+
+    private static JsonWriter writeStamp(JsonWriter json, Configuration.AuditStamp stamp) {
+        return json.number("at", stamp.atMillis())
+                .text("user", stamp.author().user())
+                .text("ip", stamp.author().ip());
+    }
+
+    private HttpResponse listVersions(Request request) {
+        return Results.page(
+                Page.of(versions.versions(request.caller(), request.get(KEY)), request.get(PAGE)),
+                ConsoleConfigEndpoints::writeVersion);
+    }
+
+    private static void writeVersion(JsonWriter json, ConfigVersions.Version version) {
+        writeStamp(json, version.made()).text("operation", version.operation().name());
+        version.row().ifPresent(row -> json.text("row", Long.toString(row)));
+        version.gray().ifPresent(rule -> json.object("gray", members -> writeRule(members, rule)));
+    }
+
+    private HttpResponse version(Request request) {
+        HistoryRow.Body body =
+                versions.version(request.caller(), request.get(KEY), request.get(ROW));
+        ConfigMetadata metadata = body.metadata();
+        String tags = String.join(",", metadata.tags().orElse(List.of()));
+        return Results.object(
+                json ->
+                        json.text("content", body.content().text())
+                                .text("type", body.content().type())
+                                .text("desc", metadata.desc().orElse(""))
+                                .text("appName", metadata.app().orElse(""))
+                                .text("configTags", tags));
+    }
+
+    private CompletionStage<HttpResponse> listeners(Request request) {
+        List<GrayRelease> grays = grays(request);
+        return clients.listeningClients(request.get(KEY))
+                .thenApply(all -> listeners(all, grays, request.get(PAGE)));
+    }
+
+    private static HttpResponse listeners(
+            List<ListeningClient> all, List<GrayRelease> grays, Page.Request wanted) {
+        long onGray = all.stream().filter(one -> isOnGray(one, grays)).count();
+        Page<ListeningClient> page = Page.of(all.stream().sorted(BY_PROGRAM).toList(), wanted);
+        BiConsumer<JsonWriter, ListeningClient> item =
+                (json, one) ->
+                        OverviewEndpoints.writeClient(json, one.client()).text("md5", one.md5());
+        return Results.object(
+                json -> Results.pageMembers(json.number("grayCount", onGray), page, item));
+    }
+
+    /** Nodes do not tell each other the tags of listeners, so their contents have to. */
+    private static boolean isOnGray(ListeningClient listener, List<GrayRelease> grays) {
+        return grays.stream()
+                .anyMatch(
+                        gray ->
+                                switch (gray.rule()) {
+                                    case GrayRelease.AddressRule rule ->
+                                            rule.matches(ConfigReader.at(listener.client().ip()));
+                                    case GrayRelease.TagRule _ ->
+                                            gray.content().md5().equals(listener.md5());
+                                });
+    }
+
+    private List<GrayRelease> grays(Request request) {
+        return configs.find(request.caller(), request.get(KEY))
+                .map(EncodedValue::value)
+                .map(ConfigView::grays)
+                .orElse(List.of());
+    }
+
+    private static void writeRule(JsonWriter json, GrayRelease.Rule rule) {
+        switch (rule) {
+            case GrayRelease.AddressRule(String ips) ->
+                    json.text("kind", "address").text("rule", ips);
+            case GrayRelease.TagRule(String tag) -> json.text("kind", "tag").text("rule", tag);
+        }
+        json.text("name", rule.name());
+    }
+
+    private static void writeRelease(JsonWriter json, GrayRelease release) {
+        writeRule(json, release.rule());
+        json.text("content", release.content().text())
+                .text("md5", release.content().md5())
+                .text("encryptedDataKey", release.content().encryptedKey())
+                .text("modifyUser", release.modified().author().user())
+                .number("modifyTime", release.modified().atMillis());
+    }
+}

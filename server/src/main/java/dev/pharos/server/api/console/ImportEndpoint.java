@@ -1,0 +1,88 @@
+package dev.pharos.server.api.console;
+
+import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.ErrorResponder;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.response.ResultErrors;
+import dev.pharos.server.api.transfer.ConfigTransfers;
+import dev.pharos.server.api.transfer.TransferEndpoints;
+import dev.pharos.server.service.config.ConfigImportService.Target;
+import dev.pharos.server.spi.Caller;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Imports an archive for the web console, and answers with a stream of its progress. */
+public final class ImportEndpoint implements Endpoints {
+    private static final Logger LOG = LoggerFactory.getLogger(ImportEndpoint.class);
+    private static final ErrorResponder ERRORS = new ResultErrors();
+    private static final Param<Target> TARGET =
+            Param.of(
+                    NAMESPACE,
+                    TransferEndpoints.POLICY,
+                    (namespace, policy) -> new Target(namespace, policy, ""));
+
+    private final ConfigTransfers transfers;
+    private final Executor tasks;
+
+    /** Held by an import, since its archive stays in memory until its end. */
+    private final Semaphore importing = new Semaphore(1);
+
+    /** {@code tasks} runs work that may block. */
+    public ImportEndpoint(ConfigTransfers transfers, Executor tasks) {
+        this.transfers = transfers;
+        this.tasks = tasks;
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                post(USER, "Imports a zip, and streams the progress as server-sent events")
+                        .at("/v3/console/ops/config/import")
+                        .takes(TARGET, TransferEndpoints.ARCHIVE)
+                        .immediate(this::start));
+    }
+
+    private HttpResponse start(Request request) {
+        Caller caller = request.caller();
+        if (!importing.tryAcquire()) {
+            throw new FaultException(
+                    new Fault.Unavailable(
+                            "another import is in progress at this node",
+                            "try again when it has ended"));
+        }
+        ImportStream stream = new ImportStream();
+        tasks.execute(
+                () -> {
+                    HttpResponse result = run(request, caller, stream);
+                    importing.release();
+                    stream.finish(new String(result.body(), UTF_8));
+                });
+        return ChangeStreams.response(stream);
+    }
+
+    private HttpResponse run(Request request, Caller caller, ImportStream stream) {
+        Target target = request.get(TARGET);
+        try {
+            return transfers
+                    .importArchive(request.get(TransferEndpoints.ARCHIVE), caller, target, stream)
+                    .response();
+        } catch (FaultException e) {
+            return ERRORS.response(request.call(), e);
+        } catch (RuntimeException e) {
+            LOG.error("import failed namespace={}", target.namespace(), e);
+            return ERRORS.response(request.call(), e);
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package dev.pharos.server.api.console;
+
+import static dev.pharos.server.api.endpoint.Access.USER;
+
+import dev.pharos.core.access.Permission;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.service.account.AccountService;
+import dev.pharos.server.service.naming.ServiceCatalogService;
+import dev.pharos.server.spi.ClientDirectory;
+import dev.pharos.server.spi.ClientDirectory.Program;
+import dev.pharos.server.spi.ClientDirectory.PushReport;
+import dev.pharos.server.spi.ClientDirectory.PushSample;
+import dev.pharos.server.spi.ClusterView;
+import dev.pharos.server.spi.Findings;
+import dev.pharos.server.spi.Subscriber;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+
+/**
+ * State of the whole cluster as the web console shows it. Nacos has no such endpoints.
+ *
+ * @param configCount number of configurations in all namespaces
+ */
+public record OverviewEndpoints(
+        ServiceCatalogService catalog,
+        IntSupplier configCount,
+        ClusterView view,
+        Supplier<WriteRefusals> refusals,
+        ClientDirectory clients,
+        Findings findings,
+        ChangeStreams changes,
+        AccountService accounts)
+        implements Endpoints {
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                get(USER, "Streams the subjects that change, as server-sent events")
+                        .at("/v3/console/ops/events")
+                        .immediate(_ -> ChangeStreams.response(changes.stream())),
+                get(USER, "Shows the numbers of services, configurations, clients and pushes")
+                        .at("/v3/console/ops/overview")
+                        .async(
+                                _ ->
+                                        clients.programs("")
+                                                .thenCombine(clients.pushes(), this::overview)),
+                get(USER, "Shows the nodes, the findings, and why changes are refused")
+                        .at("/v3/console/ops/cluster")
+                        .async(
+                                _ ->
+                                        clients.resources()
+                                                .thenCombine(clients.loads(), NodeStatusJson::new)
+                                                .thenApply(this::cluster)),
+                get(USER, "Shows the permissions of the caller")
+                        .at("/v3/console/ops/rights")
+                        .immediate(this::rights));
+    }
+
+    private HttpResponse overview(List<Program> programs, List<PushReport> pushes) {
+        ServiceCatalogService.Counts counts = catalog.counts();
+        List<Subscriber> slow =
+                pushes.stream().flatMap(one -> one.slow().stream()).distinct().toList();
+        return Results.object(
+                json ->
+                        json.number("services", counts.services())
+                                .number("instances", counts.instances())
+                                .number("configs", configCount.getAsInt())
+                                .number("clients", programs.size())
+                                .objects("pushes", sum(pushes), OverviewEndpoints::writeSample)
+                                .objects("slow", slow, OverviewEndpoints::writeClient));
+    }
+
+    /** Adds up the samples of all nodes, the newest ones first, since some run for longer. */
+    static List<PushSample> sum(List<PushReport> reports) {
+        List<PushSample> newestFirst = new ArrayList<>();
+        int longest = reports.stream().mapToInt(one -> one.samples().size()).max().orElse(0);
+        for (int age = 1; age <= longest; age++) {
+            long at = 0;
+            double perSecond = 0;
+            long missing = 0;
+            for (PushReport report : reports) {
+                List<PushSample> samples = report.samples();
+                if (age <= samples.size()) {
+                    PushSample sample = samples.get(samples.size() - age);
+                    at = Math.max(at, sample.atMillis());
+                    perSecond += sample.perSecond();
+                    missing += sample.missing();
+                }
+            }
+            newestFirst.add(new PushSample(at, perSecond, missing));
+        }
+        return newestFirst.reversed();
+    }
+
+    private static void writeSample(JsonWriter json, PushSample sample) {
+        json.number("at", sample.atMillis())
+                .number("perSecond", sample.perSecond())
+                .number("missing", sample.missing());
+    }
+
+    static JsonWriter writeClient(JsonWriter json, Subscriber client) {
+        return json.text("ip", client.ip())
+                .number("port", client.port())
+                .text("app", client.app())
+                .text("agent", client.agent());
+    }
+
+    private HttpResponse cluster(NodeStatusJson nodes) {
+        return Results.object(
+                json -> {
+                    nodes.write(json, view.now());
+                    refusals.get().write(json);
+                    json.objects("findings", findings.now(), OverviewEndpoints::writeFinding);
+                });
+    }
+
+    private static void writeFinding(JsonWriter json, Findings.Finding finding) {
+        json.text("name", finding.name())
+                .text("place", finding.place())
+                .text("cause", finding.cause())
+                .text("remedy", finding.remedy());
+    }
+
+    private HttpResponse rights(Request request) {
+        AccountService.Rights rights = accounts.rights(request.caller());
+        BiConsumer<JsonWriter, Permission> item =
+                (json, one) ->
+                        json.text("role", one.role())
+                                .text("resource", one.resource())
+                                .text("action", one.action());
+        return Results.object(
+                json ->
+                        json.text("username", rights.user())
+                                .flag("isAdmin", rights.isAdmin())
+                                .objects("permissions", rights.permissions(), item));
+    }
+}

@@ -1,0 +1,57 @@
+package dev.pharos.server.api.endpoint;
+
+import static dev.pharos.server.api.endpoint.Api.CONFIG_V1;
+import static dev.pharos.server.api.endpoint.Api.NAMING_V1;
+import static dev.pharos.server.api.endpoint.Field.raw;
+import static dev.pharos.server.api.endpoint.Field.text;
+
+import dev.pharos.core.model.AllowedCharacters;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.service.Page;
+
+/** Parameters that endpoints of several subjects take. */
+public final class CommonParams {
+    private static final int NAMESPACE_MAX = 64;
+
+    /** Namespace of a service or configuration; the public one if none is named. */
+    public static final Param<Namespace> NAMESPACE =
+            text("namespaceId")
+                    .formerly("tenant")
+                    .topic(Fault.Topic.NAMESPACE)
+                    .createdAs(AllowedCharacters.WORD, NAMESPACE_MAX)
+                    .as(Namespace::of)
+                    .or(Namespace.PUBLIC)
+                    .in(
+                            NAMING_V1,
+                            raw("namespaceId").as(Namespace::ofServices).or(Namespace.PUBLIC))
+                    .in(CONFIG_V1, raw("tenant").as(Namespace::of).or(Namespace.PUBLIC));
+
+    public static final Param<Integer> PAGE_NUMBER = text("pageNo").integer().or(1);
+
+    public static final Param<Page.Request> PAGE =
+            Param.of(PAGE_NUMBER, text("pageSize").integer().or(100), CommonParams::page);
+
+    private static final Param<Integer> NUMBER = text("pageNo").integer().required();
+    private static final Param<Integer> SIZE = text("pageSize").integer().required();
+
+    /** Page that must be named. */
+    public static final Param<Page.Request> REQUIRED_PAGE =
+            Param.of(NUMBER, SIZE, CommonParams::page)
+                    .in(NAMING_V1, Param.of(NUMBER, SIZE, CommonParams::lenientPage));
+
+    /** Whether all nodes are asked, and not this one alone. */
+    public static final Param<Boolean> AGGREGATION =
+            text("aggregation").about("false asks this node alone").plainFlag().or(true);
+
+    private CommonParams() {}
+
+    /** Returns a page of the naming API v1, where numbers below 1 mean the first page. */
+    public static Page.Request lenientPage(int number, int size) {
+        return new Page.Request(Math.max(1, number), size);
+    }
+
+    private static Page.Request page(int number, int size) {
+        return Page.Request.of(number, size);
+    }
+}

@@ -1,0 +1,59 @@
+package dev.pharos.server.api.endpoint;
+
+import static dev.pharos.server.api.endpoint.Field.raw;
+
+import dev.pharos.server.api.http.HttpCall;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.http.Route;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/**
+ * Linearizable reads. With {@code consistency=strong}, a {@code GET} below {@code /v1/ns} or {@code
+ * /v1/cs} sees every durable change that any client knew of before the call. Other reads answer
+ * from the state of this node.
+ *
+ * <p>Ephemeral instances have no such order: each node shows what has reached it.
+ *
+ * @param barrier completes when this node has applied all that was committed before the call
+ * @param blocking runs handlers that may block, behind the barrier
+ */
+public record LinearizableReads(Supplier<CompletionStage<Void>> barrier, Executor blocking) {
+    private static final String NAME = "consistency";
+    private static final String STRONG = "strong";
+
+    static final Param<Optional<String>> CONSISTENCY =
+            raw(NAME)
+                    .known(STRONG, "local")
+                    .about("strong includes every acknowledged durable change")
+                    .as(LinearizableReads::checked)
+                    .optional();
+
+    static boolean isOffered(Api api, String method) {
+        return method.equals("GET") && (api == Api.NAMING_V1 || api == Api.CONFIG_V1);
+    }
+
+    private static String checked(String value) {
+        if (!List.of(STRONG, "local", "").contains(value)) {
+            throw Field.invalid(NAME, value, "strong or local");
+        }
+        return value;
+    }
+
+    /** Returns the route behind the barrier, if it reads. */
+    public Route over(Route route) {
+        return route.method().equals("GET") ? route.servedBy(call -> serve(route, call)) : route;
+    }
+
+    private CompletionStage<HttpResponse> serve(Route route, HttpCall call) {
+        if (!call.parameter(NAME).orElse("").equals(STRONG)) {
+            return route.handler().serve(call);
+        }
+        return route.mode() == Route.Mode.BLOCKING
+                ? barrier.get().thenComposeAsync(_ -> route.handler().serve(call), blocking)
+                : barrier.get().thenCompose(_ -> route.handler().serve(call));
+    }
+}

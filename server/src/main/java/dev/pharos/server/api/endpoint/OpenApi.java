@@ -1,0 +1,237 @@
+package dev.pharos.server.api.endpoint;
+
+import dev.pharos.server.api.endpoint.FieldSpec.Place;
+import dev.pharos.server.api.endpoint.Operation.Variant;
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonWriter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Writes the OpenAPI 3.1 document of some operations. */
+public final class OpenApi {
+    private static final String DESCRIPTION =
+            "Parameters may stand in the query or in a form body. x-access says who may call an"
+                    + " operation where logins are switched on.";
+
+    private OpenApi() {}
+
+    /** Returns the document as JSON. {@code context} is the path before all others. */
+    public static byte[] document(List<Operation> operations, String context, String version) {
+        Map<String, List<Operation>> paths = new TreeMap<>();
+        operations.forEach(
+                one -> paths.computeIfAbsent(path(one), _ -> new ArrayList<>()).add(one));
+        String head =
+                """
+                {"openapi": "3.1.0",
+                 "security": [{"bearer": []}, {"accessToken": []}, {}],
+                 "components": {"securitySchemes": {
+                   "bearer": {"type": "http", "scheme": "bearer"},
+                   "accessToken": {"type": "apiKey", "in": "query", "name": "accessToken"}}}}
+                """;
+        return JsonWriter.object(
+                json -> {
+                    json.members(Json.parse(head));
+                    json.object(
+                            "info",
+                            info ->
+                                    info.text("title", "Pharos")
+                                            .text("version", version)
+                                            .text("description", DESCRIPTION));
+                    json.objects(
+                            "servers",
+                            List.of(context.isEmpty() ? "/" : context),
+                            (server, url) -> server.text("url", url));
+                    json.object("paths", all -> paths.forEach((path, at) -> item(all, path, at)));
+                });
+    }
+
+    /** Returns the path of an operation, with the name of its field in place of a star. */
+    public static String path(Operation operation) {
+        return operation.variants().getLast().fields().stream()
+                .filter(field -> field.place() == Place.PATH)
+                .map(field -> operation.path().replaceFirst("[*]+$", "{" + field.name() + "}"))
+                .findFirst()
+                .orElse(operation.path());
+    }
+
+    private static void item(JsonWriter paths, String path, List<Operation> operations) {
+        paths.object(
+                path,
+                item -> {
+                    for (Operation one : operations) {
+                        item.object(
+                                one.method().toLowerCase(Locale.ROOT), json -> write(json, one));
+                    }
+                });
+    }
+
+    private static void write(JsonWriter json, Operation operation) {
+        List<Variant> variants = operation.variants();
+        json.texts("tags", List.of(operation.subject()))
+                .text("summary", variants.getLast().endpoint().summary())
+                .text("x-access", operation.access().name());
+        if (variants.size() > 1) {
+            json.text(
+                    "description",
+                    variants.subList(0, variants.size() - 1).stream()
+                            .map(one -> "With " + condition(one) + ": " + one.endpoint().summary())
+                            .collect(Collectors.joining(". ", "", ".")));
+        }
+        Map<String, FieldSpec> outside = new LinkedHashMap<>();
+        Map<String, Map<String, FieldSpec>> bodies = new LinkedHashMap<>();
+        for (Variant variant : variants.reversed()) {
+            variant.condition().forEach(field -> outside.putIfAbsent(field.name(), field));
+            for (FieldSpec field : variant.fields()) {
+                List<String> types = bodyTypes(operation, variant, field);
+                if (types.isEmpty()) {
+                    outside.putIfAbsent(field.name(), field);
+                }
+                for (String type : types) {
+                    bodies.computeIfAbsent(type, _ -> new LinkedHashMap<>())
+                            .putIfAbsent(field.name(), field);
+                }
+            }
+        }
+        json.objects(
+                "parameters",
+                outside.values(),
+                (one, field) -> parameter(one, field, isRequired(operation, field)));
+        if (!bodies.isEmpty()) {
+            json.object("requestBody", body -> body.object("content", all -> content(all, bodies)));
+        }
+        json.object(
+                "responses",
+                all ->
+                        all.object("200", one -> one.text("description", "Success"))
+                                .object(
+                                        "default",
+                                        one ->
+                                                one.text(
+                                                        "description",
+                                                        "Refusal, with its reason")));
+    }
+
+    /** Describes the parameters that choose an endpoint, such as {@code beta=true}. */
+    public static String condition(Variant variant) {
+        return variant.condition().stream()
+                .map(
+                        one ->
+                                one.name()
+                                        + "="
+                                        + (one.values().isEmpty()
+                                                ? "true"
+                                                : String.join(" or ", one.values())))
+                .collect(Collectors.joining(" or "));
+    }
+
+    /** Returns the types of the bodies that have a field; none if it is outside of the body. */
+    private static List<String> bodyTypes(Operation operation, Variant variant, FieldSpec field) {
+        String form = "application/x-www-form-urlencoded";
+        boolean hasForm =
+                !List.of("GET", "DELETE").contains(operation.method())
+                        && variant.fields().stream()
+                                .noneMatch(
+                                        one ->
+                                                one.place() == Place.FILE
+                                                        || one.place() == Place.BODY);
+        return switch (field.place()) {
+            case PARAMETER -> hasForm ? List.of(form) : List.of();
+            case PARAMETER_OR_JSON -> List.of(form, "application/json");
+            case HEADER, PATH -> List.of();
+            case FILE -> List.of("multipart/form-data");
+            case BODY -> List.of("application/json");
+        };
+    }
+
+    private static boolean isRequired(Operation operation, FieldSpec field) {
+        return operation.variants().stream()
+                .allMatch(
+                        variant ->
+                                variant.fields().stream()
+                                        .anyMatch(
+                                                one ->
+                                                        one.isRequired()
+                                                                && one.name()
+                                                                        .equals(field.name())));
+    }
+
+    private static void parameter(JsonWriter json, FieldSpec field, boolean isRequired) {
+        String place =
+                switch (field.place()) {
+                    case HEADER -> "header";
+                    case PATH -> "path";
+                    case PARAMETER, PARAMETER_OR_JSON, FILE, BODY -> "query";
+                };
+        json.text("name", field.name()).text("in", place);
+        if (isRequired) {
+            json.flag("required", true);
+        }
+        json.object("schema", schema -> schema(schema, field));
+    }
+
+    private static void content(JsonWriter json, Map<String, Map<String, FieldSpec>> bodies) {
+        bodies.forEach(
+                (type, fields) ->
+                        json.object(
+                                type, media -> media.object("schema", one -> body(one, fields))));
+    }
+
+    private static void body(JsonWriter json, Map<String, FieldSpec> fields) {
+        FieldSpec first = fields.values().iterator().next();
+        if (first.place() != Place.BODY) {
+            json.text("type", "object")
+                    .texts(
+                            "required",
+                            fields.values().stream()
+                                    .filter(FieldSpec::isRequired)
+                                    .map(FieldSpec::name)
+                                    .toList())
+                    .object(
+                            "properties",
+                            all ->
+                                    fields.forEach(
+                                            (name, field) ->
+                                                    all.object(name, one -> schema(one, field))));
+        } else if (first.type().equals("array")) {
+            json.text("type", "array").object("items", item -> members(item, first.values()));
+        } else {
+            members(json, first.values());
+        }
+    }
+
+    private static void members(JsonWriter json, List<String> names) {
+        if (!names.isEmpty()) {
+            json.text("type", "object")
+                    .object("properties", all -> names.forEach(name -> all.object(name, _ -> {})));
+        }
+    }
+
+    private static void schema(JsonWriter json, FieldSpec field) {
+        if (field.type().equals(FieldSpec.LONG)) {
+            json.texts("type", List.of("integer", "string"));
+        } else {
+            json.text("type", field.type());
+        }
+        if (field.place() == Place.FILE) {
+            json.text("format", "binary");
+        }
+        if (!field.values().isEmpty()) {
+            json.texts("enum", field.values());
+        }
+        switch (field.fallback().orElse("")) {
+            case Boolean flag -> json.flag("default", flag);
+            case Double number -> json.number("default", number.doubleValue());
+            case Number number -> json.number("default", number.longValue());
+            default -> json.text("default", field.fallbackText().orElse(null));
+        }
+        List<String> notes = new ArrayList<>(List.of(field.description()));
+        field.names().stream().skip(1).forEach(name -> notes.add("also named " + name));
+        notes.removeIf(String::isEmpty);
+        json.text("description", notes.isEmpty() ? null : String.join("; ", notes));
+    }
+}

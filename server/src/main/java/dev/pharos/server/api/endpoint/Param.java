@@ -1,0 +1,79 @@
+package dev.pharos.server.api.endpoint;
+
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * Typed value that an endpoint takes from a request: one {@link Field}, or a value that is made of
+ * several. A handler gets it with {@link Request#get}.
+ */
+public final class Param<T> {
+    /** Function of three arguments. */
+    @FunctionalInterface
+    public interface Combiner<A, B, C, T> {
+        T apply(A first, B second, C third);
+    }
+
+    /** Reading of one parameter in one API; its parts have been read before. */
+    record Step(Param<?> param, Optional<FieldSpec> field, Function<Request, ?> reader) {}
+
+    private final Optional<FieldSpec> field;
+    private final List<Param<?>> parts;
+    private final Function<Request, T> reader;
+    private final Map<Api, Param<T>> variants = new EnumMap<>(Api.class);
+
+    Param(Optional<FieldSpec> field, List<Param<?>> parts, Function<Request, T> reader) {
+        this.field = field;
+        this.parts = parts;
+        this.reader = reader;
+    }
+
+    /** Returns a value that is made of any number of others, which {@code reader} may get. */
+    public static <T> Param<T> of(Function<Request, T> reader, Param<?>... parts) {
+        return new Param<>(Optional.empty(), List.of(parts), reader);
+    }
+
+    public static <A, B, T> Param<T> of(Param<A> a, Param<B> b, BiFunction<A, B, T> combine) {
+        return of(request -> combine.apply(request.get(a), request.get(b)), a, b);
+    }
+
+    public static <A, B, C, T> Param<T> of(
+            Param<A> a, Param<B> b, Param<C> c, Combiner<A, B, C, T> combine) {
+        return of(r -> combine.apply(r.get(a), r.get(b), r.get(c)), a, b, c);
+    }
+
+    public <R> Param<R> map(Function<T, R> convert) {
+        return of(request -> convert.apply(request.get(this)), this);
+    }
+
+    /** Returns this parameter, but with other names or rules in one API. */
+    public Param<T> in(Api api, Param<T> variant) {
+        Param<T> copy = new Param<>(field, parts, reader);
+        copy.variants.putAll(variants);
+        copy.variants.put(api, variant);
+        return copy;
+    }
+
+    /** Returns the steps that read some parameters in an API, each once. */
+    static List<Step> steps(Api api, List<Param<?>> params) {
+        Map<Param<?>, Step> steps = new LinkedHashMap<>();
+        params.forEach(param -> param.addSteps(api, steps));
+        return List.copyOf(steps.values());
+    }
+
+    private void addSteps(Api api, Map<Param<?>, Step> steps) {
+        Param<T> actual = this;
+        while (actual.variants.containsKey(api)) {
+            actual = actual.variants.get(api);
+        }
+        for (Param<?> part : actual.parts) {
+            part.addSteps(api, steps);
+        }
+        steps.putIfAbsent(this, new Step(this, actual.field, actual.reader));
+    }
+}

@@ -1,0 +1,154 @@
+package dev.pharos.server.api.mcp;
+
+import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
+import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
+import static dev.pharos.server.api.endpoint.Field.text;
+
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Field;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.json.McpJson;
+import dev.pharos.server.api.json.NameExpression;
+import dev.pharos.server.api.response.Responses;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.service.Page;
+import dev.pharos.server.service.mcp.McpServer;
+import dev.pharos.server.service.mcp.McpService;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** The registry of MCP servers. Source: Nacos 3.0.3 and 3.1. */
+public record McpEndpoints(McpService servers) implements Endpoints {
+    private static final String[] PATHS = {"/v3/admin/ai/mcp", "/v3/console/ai/mcp"};
+
+    private static final Param<Optional<String>> ID = text("mcpId").optional();
+    private static final Param<Optional<String>> NAME = text("mcpName").optional();
+    private static final Param<McpService.Reference> SERVER =
+            Param.of(ID, NAME, NAMESPACE, McpEndpoints::reference);
+    private static final Param<Optional<String>> VERSION = text("version").optional();
+    private static final Param<Boolean> WILDCARDS = text("search").is("blur");
+    private static final Param<Boolean> LATEST = text("latest").flag().or(true);
+
+    private static final Param<JsonObject> SPECIFICATION = json("serverSpecification").required();
+    private static final Param<Optional<JsonObject>> TOOLS = json("toolSpecification").optional();
+    private static final Param<Optional<JsonObject>> RESOURCES =
+            json("resourceSpecification").optional();
+    private static final Param<Optional<JsonObject>> ENDPOINT =
+            json("endpointSpecification").optional();
+    private static final Param<McpService.Publication> SENT =
+            Param.of(
+                    McpEndpoints::publication,
+                    NAMESPACE,
+                    SPECIFICATION,
+                    TOOLS,
+                    RESOURCES,
+                    ENDPOINT);
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                get(USER, "Finds MCP servers")
+                        .at("/v3/admin/ai/mcp/list", "/v3/console/ai/mcp/list")
+                        .takes(NAME, WILDCARDS, NAMESPACE, PAGE)
+                        .blocking(this::list),
+                get(USER, "Shows a version of an MCP server, by its id or name")
+                        .at(PATHS)
+                        .takes(SERVER, VERSION)
+                        .blocking(this::detail),
+                post(USER, "Creates an MCP server")
+                        .at(PATHS)
+                        .takes(SENT)
+                        .async(
+                                r ->
+                                        servers.create(r.caller(), r.get(NAMESPACE), r.get(SENT))
+                                                .thenApply(Results::text)),
+                put(USER, "Adds or changes a version of an MCP server")
+                        .at(PATHS)
+                        .takes(SENT, ID, LATEST)
+                        .async(this::update),
+                delete(USER, "Removes a version of an MCP server, or all")
+                        .at(PATHS)
+                        .takes(SERVER, VERSION)
+                        .async(
+                                r ->
+                                        Responses.ok(
+                                                r,
+                                                servers.remove(
+                                                        r.caller(),
+                                                        r.get(SERVER),
+                                                        r.get(VERSION)))),
+                get(USER, "Tells clients 3.3 to use gRPC for all AI functions")
+                        .at("/v3/client/ai/capabilities")
+                        .immediate(_ -> capabilities()));
+    }
+
+    private static HttpResponse capabilities() {
+        List<String> lacking = List.of("radV1", "mcp", "skill", "prompt", "agentSpec");
+        Consumer<JsonWriter> flags = json -> lacking.forEach(name -> json.flag(name, false));
+        return Results.object(
+                json -> json.number("schemaVersion", 1).object("capabilities", flags));
+    }
+
+    private HttpResponse list(Request request) {
+        String name = request.get(NAME).orElse("");
+        Predicate<String> names =
+                request.get(WILDCARDS) || name.isEmpty()
+                        ? new NameExpression("mcpName", name)
+                        : name::equals;
+        List<McpServer> found = servers.servers(request.caller(), request.get(NAMESPACE), names);
+        return Results.page(
+                Page.of(found, request.get(PAGE)),
+                (json, server) -> json.members(McpJson.summary(server)));
+    }
+
+    private HttpResponse detail(Request request) {
+        JsonObject found =
+                McpJson.detail(
+                        servers.detail(
+                                request.caller(), request.get(SERVER), request.get(VERSION)));
+        return Results.object(json -> json.members(found));
+    }
+
+    private CompletionStage<HttpResponse> update(Request request) {
+        McpService.Publication sent = request.get(SENT);
+        Optional<String> id = request.get(ID).or(() -> request.get(SPECIFICATION).text("id"));
+        var updated =
+                new McpService.Reference(
+                        request.get(NAMESPACE), id, Optional.of(sent.specification().name()));
+        return Responses.ok(
+                request, servers.update(request.caller(), updated, sent, request.get(LATEST)));
+    }
+
+    private static McpService.Reference reference(
+            Optional<String> id, Optional<String> name, Namespace namespace) {
+        if (id.isEmpty() && name.isEmpty()) {
+            throw Field.invalid("mcpId, mcpName", "", "one of them");
+        }
+        return new McpService.Reference(namespace, id, name);
+    }
+
+    private static McpService.Publication publication(Request request) {
+        return McpJson.publication(
+                request.get(NAMESPACE),
+                new McpJson.Sent(
+                        request.get(SPECIFICATION),
+                        request.get(TOOLS),
+                        request.get(RESOURCES),
+                        request.get(ENDPOINT)));
+    }
+
+    private static Field<JsonObject> json(String name) {
+        return text(name).about("a JSON object").as(text -> Json.parameter(name, text));
+    }
+}

@@ -1,0 +1,5 @@
+/** HTTP endpoints of the registry of MCP servers. */
+@NullMarked
+package dev.pharos.server.api.mcp;
+
+import org.jspecify.annotations.NullMarked;

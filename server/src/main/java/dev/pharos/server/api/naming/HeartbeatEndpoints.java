@@ -1,0 +1,157 @@
+package dev.pharos.server.api.naming;
+
+import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Api.NAMING_V1;
+import static dev.pharos.server.api.endpoint.Field.text;
+import static dev.pharos.server.api.naming.NamingParams.ADDRESS;
+import static dev.pharos.server.api.naming.NamingParams.CLUSTER_V1;
+import static dev.pharos.server.api.naming.NamingParams.DOM;
+import static dev.pharos.server.api.naming.NamingParams.GROUPED_SERVICE;
+import static dev.pharos.server.api.naming.NamingParams.SERVICE;
+
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.NamingSetting;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Field;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.json.MetadataParser;
+import dev.pharos.server.api.response.Responses;
+import dev.pharos.server.api.response.ResultCode;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.api.response.ResultsV1;
+import dev.pharos.server.service.naming.HeartbeatRequest;
+import dev.pharos.server.service.naming.InstanceService;
+import dev.pharos.server.service.naming.NamingSettingsService;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** Heartbeats of clients without gRPC. */
+public record HeartbeatEndpoints(InstanceService instances, NamingSettingsService settings)
+        implements Endpoints {
+    private static final int KNOWN = 10_200;
+    private static final int UNKNOWN = 20_404;
+
+    private static final Param<Optional<JsonObject>> BEAT =
+            text("beat")
+                    .about("the instance as JSON, which registers it if it is unknown")
+                    .or("")
+                    .map(
+                            text ->
+                                    MetadataParser.isAbsent(text)
+                                            ? Optional.empty()
+                                            : Optional.of(Json.parameter("beat", text)));
+    private static final Param<String> BEAT_IP = text("ip").or("");
+
+    /** Text, because it does not count if {@code beat} has a port, whatever a client puts there. */
+    private static final Param<String> BEAT_PORT = text("port").or("0");
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                put(USER, "Renews an ephemeral instance")
+                        .at("/v1/ns/instance/beat", "/v2/ns/instance/beat")
+                        .takes(GROUPED_SERVICE, BEAT, BEAT_IP, BEAT_PORT, CLUSTER_V1)
+                        .async(this::beat),
+                put(USER, "Renews an ephemeral instance of a client before 0.8")
+                        .at("/v1/ns/api/clientBeat")
+                        .alsoAs("GET", "/v1/ns/api/clientBeat")
+                        .alsoAs("POST", "/v1/ns/api/clientBeat")
+                        .takes(DOM, BEAT, BEAT_IP, BEAT_PORT, CLUSTER_V1)
+                        .async(this::oldBeat),
+                post(USER, "Renews an ephemeral instance; an unknown one must register again")
+                        .at("/v3/client/ns/instance")
+                        .when(text("heartBeat").flag().or(false))
+                        .takes(ADDRESS, SERVICE)
+                        .async(this::beatV3));
+    }
+
+    /** The response has no envelope, also in v2. */
+    private CompletionStage<HttpResponse> beat(Request request) {
+        return renew(request, request.get(GROUPED_SERVICE))
+                .thenApply(this::json)
+                .thenApply(
+                        json ->
+                                request.api() == NAMING_V1
+                                        ? Responses.json(request, json)
+                                        : HttpResponse.json(200, json));
+    }
+
+    private byte[] json(HeartbeatRequest.Response response) {
+        boolean isLight = settings.current().isOn(NamingSetting.LIGHT_HEARTBEATS);
+        return JsonWriter.object(
+                json ->
+                        interval(json, response)
+                                .number("code", response.known() ? KNOWN : UNKNOWN)
+                                .flag("lightBeatEnabled", isLight));
+    }
+
+    private CompletionStage<HttpResponse> oldBeat(Request request) {
+        return renew(request, request.get(DOM))
+                .thenApply(response -> Responses.object(request, json -> interval(json, response)));
+    }
+
+    private JsonWriter interval(JsonWriter json, HeartbeatRequest.Response response) {
+        long usual = settings.current().number(NamingSetting.HEARTBEAT_INTERVAL);
+        return json.number("clientBeatInterval", response.intervalMillis().orElse(usual));
+    }
+
+    private CompletionStage<HttpResponse> beatV3(Request request) {
+        HeartbeatRequest heartbeat = new HeartbeatRequest(request.get(ADDRESS), Optional.empty());
+        return instances
+                .heartbeat(request.caller(), request.get(SERVICE), heartbeat)
+                .thenApply(
+                        beat ->
+                                beat.known()
+                                        ? Results.ok()
+                                        : Results.of(
+                                                ResultCode.INSTANCE_NOT_FOUND, ResultsV1.NO_DATA));
+    }
+
+    /** Fields that the description of the instance lacks may be parameters. */
+    private CompletionStage<HeartbeatRequest.Response> renew(Request request, ServiceName service) {
+        Optional<JsonObject> beat = request.get(BEAT);
+        String cluster = member(beat, "cluster").orElse(request.get(CLUSTER_V1));
+        String ip = member(beat, "ip").orElse(request.get(BEAT_IP));
+        int port =
+                beat.filter(json -> json.has("port")).isPresent()
+                        ? beat.get().integer("port", 0)
+                        : port(request.get(BEAT_PORT));
+        Optional<Instance> described =
+                beat.map(
+                        json ->
+                                new Instance(
+                                        ip,
+                                        port,
+                                        cluster,
+                                        json.decimal("weight", 0),
+                                        true,
+                                        true,
+                                        true,
+                                        json.textMap("metadata"),
+                                        Instance.defaultId(ip, port, cluster, service)));
+        return instances.heartbeat(
+                request.caller(),
+                service,
+                new HeartbeatRequest(new Instance.Address(ip, port, cluster), described));
+    }
+
+    private static Optional<String> member(Optional<JsonObject> beat, String name) {
+        return beat.flatMap(json -> json.text(name)).filter(value -> !value.isBlank());
+    }
+
+    private static int port(String text) {
+        try {
+            return Integer.parseInt(text);
+        } catch (NumberFormatException _) {
+            throw Field.invalid("port", text, "a whole number of at most ten digits");
+        }
+    }
+}

@@ -1,0 +1,193 @@
+package dev.pharos.server.api.naming;
+
+import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Api.NAMING_V1;
+import static dev.pharos.server.api.endpoint.Field.text;
+import static dev.pharos.server.api.naming.NamingParams.ADDRESS;
+import static dev.pharos.server.api.naming.NamingParams.ADJUSTMENT;
+import static dev.pharos.server.api.naming.NamingParams.ENABLED;
+import static dev.pharos.server.api.naming.NamingParams.GROUPED_SERVICE;
+import static dev.pharos.server.api.naming.NamingParams.METADATA;
+import static dev.pharos.server.api.naming.NamingParams.SERVICE;
+import static dev.pharos.server.api.naming.NamingParams.WEIGHT;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.NamingSetting;
+import dev.pharos.core.naming.PersistentCommand.AdjustOverride;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.response.Responses;
+import dev.pharos.server.service.naming.InstanceService;
+import dev.pharos.server.service.naming.NamingSettingsService;
+import dev.pharos.server.service.naming.ServiceCatalogService;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** Registers, changes and deregisters instances. */
+public record InstanceWriteEndpoints(
+        InstanceService instances, ServiceCatalogService catalog, NamingSettingsService settings)
+        implements Endpoints {
+
+    private static final Param<Boolean> HEALTHY = text("healthy").flag().or(true);
+    private static final Param<Optional<Boolean>> EPHEMERAL =
+            text("ephemeral")
+                    .about("true, unless a naming setting says otherwise")
+                    .flag()
+                    .optional();
+    private static final Param<Boolean> NEW_HEALTH =
+            text("healthy")
+                    .flag()
+                    .required()
+                    .in(NAMING_V1, text("healthy").formerly("valid").flag().required());
+
+    /** Source: Nacos 2.5.1 refuses to deregister in v1 if weight or metadata are malformed. */
+    private static final Param<Boolean> UNUSED =
+            Param.of(_ -> true).in(NAMING_V1, Param.of(_ -> true, WEIGHT, METADATA));
+
+    private static final Param<Optional<String>> PATCH_CLUSTER = text("cluster").optional();
+    private static final Param<Boolean> PATCH_ENABLED = text("enabled").flag().required();
+    private static final Param<Double> PATCH_WEIGHT =
+            text("weight").topic(Fault.Topic.WEIGHT).decimal().required();
+    private static final Param<NavigableMap<String, String>> PATCH_METADATA =
+            NamingParams.metadata().required();
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                post(USER, "Registers an instance")
+                        .at(
+                                "/v1/ns/instance",
+                                "/v2/ns/instance",
+                                "/v3/admin/ns/instance",
+                                "/v3/client/ns/instance")
+                        .takes(SERVICE, ADDRESS, WEIGHT, HEALTHY, ENABLED, EPHEMERAL, METADATA)
+                        .async(this::register),
+                delete(USER, "Deregisters an instance; an unknown one is no error")
+                        .at(
+                                "/v1/ns/instance",
+                                "/v2/ns/instance",
+                                "/v3/admin/ns/instance",
+                                "/v3/client/ns/instance")
+                        .takes(SERVICE, ADDRESS, EPHEMERAL, UNUSED)
+                        .async(this::deregister),
+                put(USER, "Changes all properties of an instance")
+                        .at(
+                                "/v1/ns/instance",
+                                "/v2/ns/instance",
+                                "/v3/admin/ns/instance",
+                                "/v3/console/ns/instance")
+                        .takes(SERVICE, ADDRESS, WEIGHT, HEALTHY, ENABLED, EPHEMERAL, METADATA)
+                        .async(this::update),
+                patch(USER, "Changes the named properties of an instance")
+                        .at("/v1/ns/instance", "/v3/console/ops/instance")
+                        .alsoAs("PUT", "/v3/admin/ns/instance/partial")
+                        .takes(ADJUSTMENT)
+                        .async(
+                                r ->
+                                        Responses.ok(
+                                                r,
+                                                instances.adjust(r.caller(), r.get(ADJUSTMENT)))),
+                patch(USER, "Changes weight, metadata and whether an instance is enabled")
+                        .at("/v2/ns/instance")
+                        .takes(
+                                PATCH_ENABLED,
+                                PATCH_WEIGHT,
+                                ADDRESS,
+                                GROUPED_SERVICE,
+                                PATCH_CLUSTER,
+                                PATCH_METADATA)
+                        .async(this::patchV2),
+                put(USER, "Sets the health of an instance that is not checked")
+                        .at(
+                                "/v1/ns/health",
+                                "/v1/ns/health/instance",
+                                "/v2/ns/health",
+                                "/v2/ns/health/instance",
+                                "/v3/admin/ns/health/instance")
+                        .takes(NEW_HEALTH, SERVICE, ADDRESS)
+                        .async(this::markHealth));
+    }
+
+    private CompletionStage<HttpResponse> register(Request request) {
+        Instance instance = instance(request);
+        ServiceName service = request.get(SERVICE);
+        return Responses.ok(
+                request,
+                instance.ephemeral() || request.api() == NAMING_V1
+                        ? instances.register(request.caller(), service, instance)
+                        : instances.registerPersistent(request.caller(), service, instance));
+    }
+
+    private CompletionStage<HttpResponse> deregister(Request request) {
+        Instance.Address at = request.get(ADDRESS);
+        return Responses.ok(
+                request,
+                instances.deregister(
+                        request.caller(),
+                        request.get(SERVICE),
+                        at.ip(),
+                        at.port(),
+                        isEphemeral(request)));
+    }
+
+    private CompletionStage<HttpResponse> update(Request request) {
+        ServiceName service = request.get(SERVICE);
+        boolean saysEnabled = request.get(ENABLED).isPresent();
+        return Responses.ok(
+                request,
+                request.api() == NAMING_V1
+                        ? instances.update(
+                                request.caller(), service, instance(request), saysEnabled)
+                        : instances.override(request.caller(), service, instance(request), true));
+    }
+
+    private CompletionStage<HttpResponse> patchV2(Request request) {
+        Instance.Address at = request.get(ADDRESS);
+        String cluster = request.get(PATCH_CLUSTER).orElse(at.cluster());
+        AdjustOverride change =
+                new AdjustOverride(
+                        request.get(GROUPED_SERVICE),
+                        new Instance.Address(at.ip(), at.port(), cluster),
+                        Optional.of(request.get(PATCH_ENABLED)),
+                        Optional.of(request.get(PATCH_WEIGHT)),
+                        Optional.of(request.get(PATCH_METADATA)));
+        return instances
+                .adjust(request.caller(), change)
+                .thenApply(_ -> HttpResponse.text(200, "ok"));
+    }
+
+    private CompletionStage<HttpResponse> markHealth(Request request) {
+        return Responses.ok(
+                request,
+                catalog.markHealth(
+                        request.caller(),
+                        request.get(SERVICE),
+                        request.get(ADDRESS),
+                        request.get(NEW_HEALTH)));
+    }
+
+    private Instance instance(Request request) {
+        Instance.Address at = request.get(ADDRESS);
+        return new Instance(
+                at.ip(),
+                at.port(),
+                at.cluster(),
+                request.get(WEIGHT).orElse(1.0),
+                request.get(HEALTHY),
+                request.get(ENABLED).orElse(true),
+                isEphemeral(request),
+                request.get(METADATA),
+                Instance.defaultId(at.ip(), at.port(), at.cluster(), request.get(SERVICE)));
+    }
+
+    private boolean isEphemeral(Request request) {
+        return request.get(EPHEMERAL).orElse(settings.current().isOn(NamingSetting.EPHEMERAL));
+    }
+}

@@ -1,0 +1,61 @@
+package dev.pharos.server.api.naming;
+
+import dev.pharos.core.naming.NamingSettings;
+import dev.pharos.server.api.http.HttpCall;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.http.Route;
+import dev.pharos.server.api.json.NamingSettingsJson;
+import dev.pharos.server.service.naming.NamingSettingsService;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * Refuses calls of the naming API v1 while an operator has closed it.
+ *
+ * <p>{@code overriddenServerStatus} and {@code limitedUrlMap} close this API alone: clients that
+ * use gRPC, v2 or v3 are not affected. Source: Nacos 2.5.1.
+ */
+public record NamingGate(NamingSettingsService settings) {
+    private static final String SERVER = "Nacos-Server";
+
+    /**
+     * Returns the route behind the gate. Changing the settings stays possible, to open it again.
+     */
+    public Route over(Route route) {
+        return route.path().endsWith("/switches") && route.method().equals("PUT")
+                ? route
+                : route.servedBy(
+                        call ->
+                                refusal(settings.current(), call)
+                                        .map(CompletableFuture::completedStage)
+                                        .orElseGet(() -> route.handler().serve(call)));
+    }
+
+    private static Optional<HttpResponse> refusal(NamingSettings settings, HttpCall call) {
+        for (Map.Entry<String, Integer> limit : settings.pathStatuses().entrySet()) {
+            if (call.rawUri().startsWith(limit.getKey())) {
+                return Optional.of(HttpResponse.empty(limit.getValue()));
+            }
+        }
+        String status = NamingSettingsJson.status(settings);
+        boolean reads = call.method().equals("GET");
+        boolean open =
+                switch (status) {
+                    case "UP" -> true;
+                    case "READ_ONLY" -> reads;
+                    case "WRITE_ONLY" -> !reads;
+                    default -> false;
+                };
+        return open || isServer(call)
+                ? Optional.empty()
+                : Optional.of(
+                        HttpResponse.text(503, "naming is " + status + " now; try another server"));
+    }
+
+    private static boolean isServer(HttpCall call) {
+        return Stream.of("Client-Version", "User-Agent")
+                .anyMatch(name -> call.header(name).orElse("").startsWith(SERVER));
+    }
+}

@@ -1,0 +1,96 @@
+package dev.pharos.server.api.naming;
+
+import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Field.pathEnd;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.ServiceView;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.service.naming.ServiceCatalogService;
+import dev.pharos.server.spi.EncodedValue;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The instances as targets, in the format of Prometheus' HTTP service discovery.
+ *
+ * <p>If it is switched off there are no endpoints; where logins are required, the list is denied
+ * instead. Source: Nacos 2.5.1.
+ */
+public record PrometheusEndpoints(
+        ServiceCatalogService catalog, boolean isEnabled, boolean isLoginRequired)
+        implements Endpoints {
+    private static final String SERVICE_PART = "/service/";
+    private static final Param<String> SELECTION =
+            pathEnd("selection").about("a namespace, or namespace/service/name").required();
+
+    @Override
+    public List<Endpoint> endpoints() {
+        Endpoint all =
+                get(USER, "Lists all instances as targets for Prometheus")
+                        .at("/prometheus")
+                        .blocking(this::all);
+        Endpoint selected =
+                get(USER, "Lists the instances of a namespace or service as targets for Prometheus")
+                        .at("/prometheus/namespaceId/**")
+                        .takes(SELECTION)
+                        .blocking(this::selected);
+        return isEnabled ? List.of(all, selected) : isLoginRequired ? List.of(all) : List.of();
+    }
+
+    private HttpResponse all(Request request) {
+        if (!isEnabled) {
+            throw new FaultException(
+                    new Fault.Denied(
+                            "read", "this list: nacos.prometheus.metrics.enabled is false"));
+        }
+        return response(catalog.services(request.caller()), _ -> true);
+    }
+
+    private HttpResponse selected(Request request) {
+        String rest = request.get(SELECTION);
+        int end = rest.indexOf(SERVICE_PART);
+        Namespace namespace = Namespace.ofServices(end < 0 ? rest : rest.substring(0, end));
+        String service = end < 0 ? "" : rest.substring(end + SERVICE_PART.length());
+        return response(
+                catalog.services(request.caller(), namespace),
+                name -> end < 0 || name.name().equals(service) || name.grouped().equals(service));
+    }
+
+    private static HttpResponse response(
+            Collection<EncodedValue<ServiceView>> services, Predicate<ServiceName> wanted) {
+        List<Instance> found =
+                services.stream()
+                        .map(EncodedValue::value)
+                        .filter(view -> wanted.test(view.name()))
+                        .flatMap(view -> view.instances().stream())
+                        .toList();
+        return HttpResponse.json(200, JsonWriter.objects(found, PrometheusEndpoints::write));
+    }
+
+    private static void write(JsonWriter json, Instance instance) {
+        Map<String, String> labels = new TreeMap<>();
+        instance.metadata().forEach((name, value) -> labels.put(label(name), value));
+        labels.put("__meta_clusterName", instance.cluster());
+        json.texts("targets", List.of(instance.ip() + ":" + instance.port()))
+                .texts("labels", labels);
+    }
+
+    /** Prometheus refuses the whole list over one label with another character. */
+    private static String label(String name) {
+        String label = name.replaceAll("[^a-zA-Z0-9_]", "_");
+        return label.isEmpty() || Character.isDigit(label.charAt(0)) ? "_" + label : label;
+    }
+}

@@ -1,0 +1,75 @@
+package dev.pharos.server.api.node;
+
+import static dev.pharos.server.api.endpoint.Access.ANYONE;
+
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpCall;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Health and metrics of the node, where monitoring of Spring applications and Prometheus look for
+ * them. Source: Nacos 2.5.1.
+ *
+ * @param figures returns the page for Prometheus and may block; absent when it is switched off
+ */
+public record ActuatorEndpoints(Optional<Supplier<HttpResponse>> figures, NodeHealth health)
+        implements Endpoints {
+    private static final String TYPE = "application/vnd.spring-boot.actuator.v3+json";
+
+    @Override
+    public List<Endpoint> endpoints() {
+        List<Endpoint> all = new ArrayList<>();
+        all.add(
+                get(ANYONE, "Lists the paths of the actuator")
+                        .at("/actuator")
+                        .immediate(this::index));
+        all.add(
+                get(ANYONE, "Shows the health of the node, with its findings")
+                        .at("/actuator/health")
+                        .immediate(_ -> HttpResponse.of(200, TYPE, health.all())));
+        all.add(
+                get(ANYONE, "Answers 503 while durable writes are refused")
+                        .at("/actuator/health/durable")
+                        .immediate(
+                                _ ->
+                                        HttpResponse.of(
+                                                health.durableCode(), TYPE, health.durable())));
+        if (figures.isPresent()) {
+            all.add(
+                    get(ANYONE, "Returns the metrics for Prometheus")
+                            .at("/actuator/prometheus")
+                            .blocking(_ -> figures.get().get()));
+        }
+        return all;
+    }
+
+    private HttpResponse index(Request request) {
+        HttpCall call = request.call();
+        String host = call.header("Host").orElse("localhost");
+        String self = call.scheme() + "://" + host + call.path().replaceFirst("/$", "");
+        return HttpResponse.of(
+                200,
+                TYPE,
+                JsonWriter.object(json -> json.object("_links", all -> links(all, self))));
+    }
+
+    private void links(JsonWriter links, String self) {
+        link(links, "self", self, false);
+        link(links, "health", self + "/health", false);
+        link(links, "health-path", self + "/health/{*path}", true);
+        if (figures.isPresent()) {
+            link(links, "prometheus", self + "/prometheus", false);
+        }
+    }
+
+    private static void link(JsonWriter links, String name, String href, boolean templated) {
+        links.object(name, link -> link.text("href", href).flag("templated", templated));
+    }
+}

@@ -1,0 +1,234 @@
+package dev.pharos.server.api.node;
+
+import static dev.pharos.server.api.endpoint.Access.ADMIN;
+import static dev.pharos.server.api.endpoint.Access.ANYONE;
+import static dev.pharos.server.api.endpoint.Field.raw;
+import static dev.pharos.server.api.endpoint.Field.text;
+import static dev.pharos.server.api.endpoint.Field.textOrJson;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.PeerLiveness;
+import dev.pharos.core.model.RaftRole;
+import dev.pharos.server.api.endpoint.Api;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Field;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.NacosVersion;
+import dev.pharos.server.api.json.NodeJson;
+import dev.pharos.server.api.response.ResultCode;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.api.response.ResultsV1;
+import dev.pharos.server.spi.ClusterView;
+import dev.pharos.server.spi.ClusterView.Cluster;
+import dev.pharos.server.spi.ClusterView.Node;
+import dev.pharos.server.spi.FormationControl;
+import dev.pharos.server.spi.NodeRuntime;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Shows the nodes. Their list comes from the settings of each node, so only those changes of it
+ * succeed that change nothing. Source: Nacos 2.5.1 and 3.0.3.
+ */
+public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationControl formation)
+        implements Endpoints {
+    private static final String[] STATES = {"STARTING", "UP", "SUSPICIOUS", "DOWN", "ISOLATION"};
+    private static final HttpResponse NO_REMOVAL =
+            ResultsV1.refusal(405, "remove the node from the list (cluster.conf) of each member");
+
+    private static final Param<String> KEYWORD =
+            text("keyword").about("beginning of the address").or("");
+    private static final Param<String> ADDRESS_START =
+            text("address").about("beginning of the address").or("").in(Api.CONSOLE_V3, KEYWORD);
+    private static final Param<Optional<String>> STATE =
+            text("state").known(STATES).as(ClusterEndpoints::state).optional();
+    private static final Param<String> SOURCE =
+            textOrJson("type").known("file", "address-server").required();
+    private static final Param<String> WITHOUT =
+            raw("without").about("addresses with commas between").or("");
+    private static final Param<String> NODES = Field.jsonArray("ip", "port");
+    private static final Param<String> ADDRESSES = Field.jsonArray();
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                get(ANYONE, "Lists the living members for clients, one on each line")
+                        .at("/serverlist")
+                        .immediate(_ -> serverList()),
+                get(ADMIN, "Shows this node")
+                        .at(
+                                "/v1/core/cluster/self",
+                                "/v2/core/cluster/node/self",
+                                "/v3/admin/core/cluster/node/self")
+                        .immediate(this::self),
+                get(ADMIN, "Lists the nodes with their roles")
+                        .at("/v1/core/cluster/nodes")
+                        .takes(KEYWORD)
+                        .immediate(this::nodesV1),
+                get(ADMIN, "Lists the nodes with their roles")
+                        .at(
+                                "/v2/core/cluster/node/list",
+                                "/v3/admin/core/cluster/node/list",
+                                "/v3/console/core/cluster/nodes")
+                        .takes(ADDRESS_START, STATE)
+                        .immediate(this::nodes),
+                get(ADMIN, "Lists the addresses of the nodes")
+                        .at("/v1/core/cluster/simple/nodes")
+                        .immediate(_ -> addresses()),
+                get(ANYONE, "Answers UP, whether or not the node accepts durable writes")
+                        .at("/v1/core/cluster/health")
+                        .alsoFor(ADMIN, "/v2/core/cluster/node/self/health")
+                        .immediate(
+                                r ->
+                                        r.api() == Api.V2
+                                                ? Results.text("UP")
+                                                : ResultsV1.text(200, "UP")),
+                post(ADMIN, "Forms the cluster without waiting for some nodes; not in Nacos")
+                        .at("/v1/core/cluster/form")
+                        .takes(WITHOUT)
+                        .immediate(this::form),
+                post(ADMIN, "Accepts the file as the source of the list of nodes, and no other")
+                        .at("/v1/core/cluster/switch/lookup")
+                        .alsoAs("PUT", "/v2/core/cluster/lookup", "/v3/admin/core/cluster/lookup")
+                        .takes(SOURCE)
+                        .immediate(ClusterEndpoints::lookup),
+                put(ADMIN, "Refuses: the list of nodes is in conf/cluster.conf")
+                        .at("/v2/core/cluster/node/list", "/v3/admin/core/cluster/node/list")
+                        .takes(NODES)
+                        .immediate(ClusterEndpoints::replaceNodes),
+                post(ADMIN, "Refuses: the list of nodes is in conf/cluster.conf")
+                        .at("/v1/core/cluster/server/leave")
+                        .takes(ADDRESSES)
+                        .immediate(ClusterEndpoints::leave),
+                delete(ADMIN, "Refuses: the list of nodes is in conf/cluster.conf")
+                        .at("/v2/core/cluster/nodes")
+                        .takes(text("addresses").required())
+                        .immediate(_ -> NO_REMOVAL),
+                post(ADMIN, "Refuses: a Nacos server cannot be a node of this cluster")
+                        .at("/v1/core/cluster/report")
+                        .takes(Field.jsonObject())
+                        .immediate(
+                                _ ->
+                                        ResultsV1.refusal(
+                                                400,
+                                                "nodes of this cluster do not report over HTTP")));
+    }
+
+    /** Some SDKs split the list at CR LF, others at LF alone, and trim the lines. */
+    private HttpResponse serverList() {
+        String lines =
+                view.now().nodes().stream()
+                        .filter(node -> node.liveness() == PeerLiveness.UP && isMember(node))
+                        .map(node -> node.address() + "\r\n")
+                        .collect(Collectors.joining());
+        return HttpResponse.text(200, lines);
+    }
+
+    /** Returns false for a node that waits to become a member, or was removed and still runs. */
+    private static boolean isMember(Node node) {
+        return node.status()
+                .filter(now -> now.role() == RaftRole.NONE || now.role() == RaftRole.LEARNER)
+                .isEmpty();
+    }
+
+    private HttpResponse self(Request request) {
+        Cluster cluster = view.now();
+        NodeJson format = format(request, cluster);
+        return request.api().generation() == 1
+                ? ResultsV1.of(
+                        json -> json.object("data", one -> format.write(one, cluster.ownNode())))
+                : Results.object(json -> format.writeBrief(json, cluster.ownNode()));
+    }
+
+    private HttpResponse nodesV1(Request request) {
+        Cluster cluster = view.now();
+        List<Node> shown = beginningWith(cluster, request.get(KEYWORD)).toList();
+        return ResultsV1.of(json -> json.objects("data", shown, format(request, cluster)::write));
+    }
+
+    private HttpResponse nodes(Request request) {
+        Cluster cluster = view.now();
+        Optional<String> state = request.get(STATE);
+        List<Node> shown =
+                beginningWith(cluster, request.get(ADDRESS_START))
+                        .filter(
+                                node ->
+                                        state.map(NodeJson.state(node.liveness())::equals)
+                                                .orElse(true))
+                        .toList();
+        return Results.list(shown, format(request, cluster)::writeBrief);
+    }
+
+    private static Stream<Node> beginningWith(Cluster cluster, String start) {
+        return cluster.nodes().stream().filter(node -> node.address().toString().startsWith(start));
+    }
+
+    private NodeJson format(Request request, Cluster cluster) {
+        return new NodeJson(
+                cluster,
+                runtime.millis(),
+                request.api().generation() == 3 ? NacosVersion.V3 : NacosVersion.V2);
+    }
+
+    private HttpResponse addresses() {
+        List<String> all =
+                view.now().nodes().stream().map(one -> one.address().toString()).toList();
+        return ResultsV1.of(json -> json.texts("data", all));
+    }
+
+    private HttpResponse form(Request request) {
+        formation.formWithout(request.get(WITHOUT));
+        return ResultsV1.text(200, "ok");
+    }
+
+    private static HttpResponse lookup(Request request) {
+        String type = request.get(SOURCE);
+        if (request.api().generation() == 1) {
+            return type.equals("file")
+                    ? ResultsV1.of(ResultsV1.NO_DATA)
+                    : ResultsV1.refusal(500, "type: " + type + " (expected: file)");
+        }
+        return switch (type) {
+            case "file" -> Results.flag(true);
+            case "address-server" -> setInFile("an address server");
+            default -> throw Field.invalid("type", type, "file or address-server");
+        };
+    }
+
+    private static HttpResponse replaceNodes(Request request) {
+        if (Json.parseObjects(request.get(NODES)).isEmpty()) {
+            throw Field.invalid("nodes", "", "a list of nodes");
+        }
+        return setInFile("the list of nodes");
+    }
+
+    private static HttpResponse setInFile(String setting) {
+        return Results.refusal(
+                501,
+                ResultCode.SERVER_ERROR,
+                setting + " is set in conf/cluster.conf, which each node reads when it changes");
+    }
+
+    private static HttpResponse leave(Request request) {
+        String nodes = request.get(ADDRESSES).strip();
+        if (!nodes.isEmpty() && !nodes.startsWith("[")) {
+            throw Field.invalid("nodes", nodes, "a JSON array");
+        }
+        return NO_REMOVAL;
+    }
+
+    private static String state(String text) {
+        String state = text.toUpperCase(Locale.ROOT);
+        if (!List.of(STATES).contains(state)) {
+            throw Field.invalid(Fault.Topic.NODE_STATE, "state", state, String.join(", ", STATES));
+        }
+        return state;
+    }
+}

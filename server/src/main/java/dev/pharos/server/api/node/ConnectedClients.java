@@ -1,0 +1,268 @@
+package dev.pharos.server.api.node;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import com.sun.management.OperatingSystemMXBean;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.NodeAddress;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.spi.ClientDirectory;
+import dev.pharos.server.spi.ClientDirectory.Connections;
+import dev.pharos.server.spi.ClientDirectory.NodeLoad;
+import dev.pharos.server.spi.ClientDirectory.Relocation;
+import dev.pharos.server.spi.ClusterView;
+import dev.pharos.server.spi.Subscriber;
+import java.lang.management.ManagementFactory;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IntSummaryStatistics;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The gRPC clients of this node, which operators can ask to reconnect elsewhere. */
+public final class ConnectedClients {
+    private static final String SDK = "sdk";
+
+    /** A connected gRPC client. Thread: any; never blocks. */
+    public interface Client {
+        String id();
+
+        InetSocketAddress remote();
+
+        /** Returns what the client reported about itself. */
+        ClientInfo clientInfo();
+
+        /** Asks the client to reconnect to an address, or without one to any other node. */
+        void reset(Optional<NodeAddress> target);
+    }
+
+    /** Description that a client sends of itself when it connects. */
+    public record ClientInfo(
+            String ip,
+            String version,
+            String namespace,
+            Map<String, String> labels,
+            Map<String, Boolean> abilities) {}
+
+    private final ClusterView view;
+    private final ClientDirectory clientDirectory;
+    private final Supplier<List<Client>> clients;
+
+    /** {@code clients} returns those of this node. */
+    public ConnectedClients(
+            ClusterView view, ClientDirectory clientDirectory, Supplier<List<Client>> clients) {
+        this.view = view;
+        this.clientDirectory = clientDirectory;
+        this.clients = clients;
+    }
+
+    /**
+     * Returns the connections of a node.
+     *
+     * @param subscribers returns the clients as they are shown to operators
+     */
+    public static Connections connections(
+            Supplier<NodeAddress> node,
+            Supplier<List<Client>> clients,
+            Supplier<List<Subscriber>> subscribers) {
+        return new Connections() {
+            @Override
+            public NodeLoad load() {
+                return ConnectedClients.load(node.get(), clients.get());
+            }
+
+            @Override
+            public List<Subscriber> clients() {
+                return subscribers.get();
+            }
+
+            @Override
+            public int relocate(List<Relocation> relocations) {
+                return ConnectedClients.relocate(clients.get(), relocations);
+            }
+        };
+    }
+
+    private static NodeLoad load(NodeAddress node, List<Client> clients) {
+        OperatingSystemMXBean system =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        return new NodeLoad(
+                node,
+                clients.size(),
+                (int) clients.stream().filter(ConnectedClients::isSdk).count(),
+                system.getSystemLoadAverage(),
+                Math.max(0, system.getCpuLoad()));
+    }
+
+    /** Writes each client as a member with its id. */
+    public void members(JsonWriter json) {
+        sorted(clients.get()).forEach(one -> json.object(one.id(), members -> show(members, one)));
+    }
+
+    private static void show(JsonWriter json, Client client) {
+        ClientInfo clientInfo = client.clientInfo();
+        json.flag("traced", false)
+                .object("abilityTable", table -> clientInfo.abilities().forEach(table::flag))
+                .object(
+                        "metaInfo",
+                        info ->
+                                info.text("connectType", "GRPC")
+                                        .text("clientIp", clientInfo.ip())
+                                        .text(
+                                                "remoteIp",
+                                                client.remote().getAddress().getHostAddress())
+                                        .number("remotePort", client.remote().getPort())
+                                        .text("version", clientInfo.version())
+                                        .text("connectionId", client.id())
+                                        .text(
+                                                "appName",
+                                                clientInfo.labels().getOrDefault("AppName", ""))
+                                        .text("namespaceId", clientInfo.namespace())
+                                        .texts("labels", clientInfo.labels())
+                                        .flag("sdkSource", isSdk(client)));
+    }
+
+    /** Returns the load of the nodes. */
+    public CompletionStage<Load> loads() {
+        int members = view.now().nodes().size();
+        return clientDirectory.loads().thenApply(loads -> new Load(loads, members));
+    }
+
+    /**
+     * Load of the nodes.
+     *
+     * @param members how many nodes there are; some may not have answered
+     */
+    public record Load(List<NodeLoad> nodes, int members) {
+        private IntSummaryStatistics clients() {
+            return nodes.stream().mapToInt(NodeLoad::clients).summaryStatistics();
+        }
+
+        /** Returns the number of clients from which on a node has too many. */
+        public double threshold() {
+            return average() * 1.1;
+        }
+
+        private long average() {
+            return clients().getSum() / clients().getCount();
+        }
+
+        /** Writes the numbers of clients. */
+        public void members(JsonWriter json) {
+            IntSummaryStatistics clients = clients();
+            json.number("total", clients.getSum())
+                    .number("min", clients.getMin())
+                    .number("avg", average())
+                    .number("max", clients.getMax())
+                    .number("memberCount", members)
+                    .number("metricsCount", clients.getCount())
+                    .flag("completed", clients.getCount() == members);
+        }
+    }
+
+    /**
+     * Keeps {@code count} clients, and resets those of the others that have been connected longest.
+     */
+    public void keep(int count, Optional<NodeAddress> target) {
+        List<Client> all = clients.get();
+        long sdks = all.stream().filter(ConnectedClients::isSdk).count();
+        sdks(all).limit(Math.max(0, sdks - count)).forEach(client -> client.reset(target));
+    }
+
+    /** Resets the SDKs that have been connected longest, each to one node; returns how many. */
+    private static int relocate(List<Client> clients, List<Relocation> relocations) {
+        Iterator<Client> sdks = sdks(clients).iterator();
+        int sent = 0;
+        for (Relocation relocation : relocations) {
+            for (int i = 0; i < relocation.clients() && sdks.hasNext(); i++) {
+                sdks.next().reset(Optional.of(relocation.to()));
+                sent++;
+            }
+        }
+        return sent;
+    }
+
+    /** Returns the SDKs, those first that have been connected longest. */
+    private static Stream<Client> sdks(List<Client> clients) {
+        return sorted(clients).stream().filter(ConnectedClients::isSdk);
+    }
+
+    /**
+     * Sends clients from nodes that have many to those that have few.
+     *
+     * @param tolerance share of the average by which a node may exceed it
+     */
+    public CompletionStage<Integer> balance(double tolerance) {
+        return clientDirectory
+                .loads()
+                .thenApply(loads -> plan(loads, tolerance))
+                .thenCompose(
+                        plan ->
+                                plan.isEmpty()
+                                        ? completedStage(0)
+                                        : clientDirectory.relocate(plan));
+    }
+
+    /** Returns which nodes send clients where, so that all have the average number or one more. */
+    static List<Relocation> plan(List<NodeLoad> loads, double tolerance) {
+        int total = loads.stream().mapToInt(NodeLoad::clients).sum();
+        int average = total / Math.max(1, loads.size());
+        int most = total % Math.max(1, loads.size()) == 0 ? average : average + 1;
+        Map<NodeAddress, Integer> room = new LinkedHashMap<>();
+        loads.stream()
+                .filter(load -> load.clients() < average)
+                .forEach(load -> room.put(load.node(), average - load.clients()));
+        List<Relocation> plan = new ArrayList<>();
+        for (NodeLoad load : loads) {
+            int surplus = load.clients() > average * (1 + tolerance) ? load.clients() - most : 0;
+            for (Map.Entry<NodeAddress, Integer> target : room.entrySet()) {
+                int sent = Math.min(surplus, target.getValue());
+                if (sent > 0) {
+                    plan.add(new Relocation(load.node(), target.getKey(), sent));
+                    target.setValue(target.getValue() - sent);
+                    surplus -= sent;
+                }
+            }
+        }
+        return plan;
+    }
+
+    /** Resets a client; one that is not found has disconnected already. */
+    public void reset(String id, Optional<NodeAddress> target) {
+        clients.get().stream()
+                .filter(client -> client.id().equals(id))
+                .forEach(client -> client.reset(target));
+    }
+
+    /** Parses the address to which clients are sent. Fails: {@code Invalid}. */
+    static NodeAddress address(String text) {
+        int colon = text.lastIndexOf(':');
+        try {
+            int port = Integer.parseInt(text.substring(colon + 1));
+            if (colon > 0 && port > 0 && port <= 65_535) {
+                return new NodeAddress(text.substring(0, colon), port);
+            }
+        } catch (NumberFormatException _) {
+            // refused below
+        }
+        throw new FaultException(new Fault.Invalid("redirectAddress", text, "ip:port"));
+    }
+
+    /** Sorts clients by id, which begins with the time at which they connected. */
+    private static List<Client> sorted(List<Client> clients) {
+        return clients.stream().sorted(Comparator.comparing(Client::id)).toList();
+    }
+
+    /** Returns whether a client is an SDK, which is the default when it does not say. */
+    private static boolean isSdk(Client client) {
+        return client.clientInfo().labels().getOrDefault("source", SDK).equals(SDK);
+    }
+}

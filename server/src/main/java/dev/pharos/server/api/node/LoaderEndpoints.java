@@ -1,0 +1,139 @@
+package dev.pharos.server.api.node;
+
+import static dev.pharos.server.api.endpoint.Access.ADMIN;
+import static dev.pharos.server.api.endpoint.Field.text;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.NodeAddress;
+import dev.pharos.server.api.endpoint.Api;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Field;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.Responses;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.api.response.ResultsV1;
+import dev.pharos.server.spi.ClientDirectory.NodeLoad;
+import java.util.List;
+import java.util.Optional;
+
+/** Shows the gRPC clients, and asks some to reconnect elsewhere. Source: Nacos 2.5.1 and 3.0.3. */
+public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
+    private static final Param<Optional<Integer>> COUNT =
+            needed(text("count").about("how many clients may stay").integer());
+    private static final Param<Optional<String>> CONNECTION = needed(text("connectionId"));
+    private static final Param<Optional<NodeAddress>> TARGET =
+            text("redirectAddress").about("ip:port").as(ConnectedClients::address).optional();
+
+    /** The maintainer client of 3.0 has another name for it. */
+    private static final Param<Double> TOLERANCE =
+            text("loaderFactor")
+                    .formerly("loaderFactorStr")
+                    .about("share by which a node may exceed the average")
+                    .decimal()
+                    .or(0.1);
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                get(ADMIN, "Lists the gRPC clients of this node")
+                        .at(
+                                "/v1/core/loader/current",
+                                "/v2/core/loader/current",
+                                "/v3/admin/core/loader/current")
+                        .immediate(request -> Responses.object(request, clients::members)),
+                get(ADMIN, "Shows the number of gRPC clients of each node")
+                        .at(
+                                "/v1/core/loader/cluster",
+                                "/v2/core/loader/cluster",
+                                "/v3/admin/core/loader/cluster")
+                        .async(request -> clients.loads().thenApply(load -> loads(request, load))),
+                get(ADMIN, "Sends all clients of this node but some to other nodes")
+                        .at("/v1/core/loader/reloadCurrent", "/v2/core/loader/reloadCurrent")
+                        .alsoAs("POST", "/v3/admin/core/loader/reloadCurrent")
+                        .takes(COUNT, TARGET)
+                        .immediate(this::keep),
+                get(ADMIN, "Sends one client to another node")
+                        .at("/v1/core/loader/reloadClient", "/v2/core/loader/reloadClient")
+                        .alsoAs("POST", "/v3/admin/core/loader/reloadClient")
+                        .takes(CONNECTION, TARGET)
+                        .immediate(this::reset),
+                get(ADMIN, "Sends clients from nodes that have many to those that have few")
+                        .at(
+                                "/v1/core/loader/smartReloadCluster",
+                                "/v2/core/loader/smartReloadCluster")
+                        .alsoAs("POST", "/v3/admin/core/loader/smartReloadCluster")
+                        .takes(TOLERANCE)
+                        .async(
+                                r ->
+                                        clients.balance(r.get(TOLERANCE))
+                                                .thenApply(_ -> done(r, "Ok"))));
+    }
+
+    private HttpResponse keep(Request request) {
+        if (request.get(COUNT).isEmpty()) {
+            return missing("count", "how many clients may stay");
+        }
+        clients.keep(request.get(COUNT).orElseThrow(), request.get(TARGET));
+        return done(request, "success");
+    }
+
+    private HttpResponse reset(Request request) {
+        if (request.get(CONNECTION).isEmpty()) {
+            return missing("connectionId", "an id that `current` shows");
+        }
+        clients.reset(request.get(CONNECTION).orElseThrow(), request.get(TARGET));
+        return done(request, "success");
+    }
+
+    private static HttpResponse loads(Request request, ConnectedClients.Load load) {
+        return Responses.object(
+                request,
+                json -> {
+                    load.members(json);
+                    if (request.api() == Api.ADMIN_V3) {
+                        json.text("threshold", Double.toString(load.threshold()))
+                                .objects("detail", load.nodes(), LoaderEndpoints::node);
+                    } else {
+                        json.number("threshold", load.threshold())
+                                .objects("detail", load.nodes(), LoaderEndpoints::nodeV1);
+                    }
+                });
+    }
+
+    private static void node(JsonWriter json, NodeLoad load) {
+        json.text("address", load.node().toString())
+                .number("sdkConCount", load.clients())
+                .number("conCount", load.connections())
+                .text("load", Double.toString(load.load()))
+                .text("cpu", Double.toString(load.cpu()));
+    }
+
+    private static void nodeV1(JsonWriter json, NodeLoad load) {
+        json.text("address", load.node().toString());
+        json.object(
+                "metric",
+                metric ->
+                        metric.text("load", Double.toString(load.load()))
+                                .text("sdkConCount", Integer.toString(load.clients()))
+                                .text("cpu", Double.toString(load.cpu()))
+                                .text("conCount", Integer.toString(load.connections())));
+    }
+
+    /** Returns a parameter that must be there; before v3 the handler refuses its absence. */
+    private static <T> Param<Optional<T>> needed(Field<T> field) {
+        return field.optional().in(Api.ADMIN_V3, field.required().map(Optional::of));
+    }
+
+    private static HttpResponse missing(String field, String expected) {
+        return ResultsV1.of(
+                400, 400, new Fault.Invalid(field, "", expected).message(), ResultsV1.NO_DATA);
+    }
+
+    private static HttpResponse done(Request request, String textV1) {
+        return request.api() == Api.ADMIN_V3 ? Results.none() : HttpResponse.text(200, textV1);
+    }
+}

@@ -1,0 +1,196 @@
+package dev.pharos.server.api.node;
+
+import static dev.pharos.server.api.endpoint.Access.ADMIN;
+import static dev.pharos.server.api.endpoint.CommonParams.REQUIRED_PAGE;
+import static dev.pharos.server.api.endpoint.Field.text;
+
+import dev.pharos.core.model.PeerLiveness;
+import dev.pharos.core.model.RaftRole;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.Responses;
+import dev.pharos.server.service.Page;
+import dev.pharos.server.service.naming.ServiceCatalogService;
+import dev.pharos.server.spi.ClusterView;
+import dev.pharos.server.spi.ClusterView.Cluster;
+import dev.pharos.server.spi.ClusterView.Node;
+import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.NodeRuntime;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Nodes and their Raft state in the formats of Nacos 1.1.3. */
+public record RaftStateEndpoints(
+        NodeRuntime runtime, ClusterView view, ServiceCatalogService catalog) implements Endpoints {
+    private static final DateTimeFormatter STAMP =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT)
+                    .withZone(ZoneOffset.UTC);
+    private static final String SITE = "unknown";
+    private static final RaftStatus NOTHING =
+            new RaftStatus(
+                    RaftRole.NONE,
+                    0,
+                    Optional.empty(),
+                    Optional.empty(),
+                    0,
+                    Duration.ZERO,
+                    Duration.ZERO);
+
+    private static final Param<String> KEYWORD =
+            text("keyword").about("part of the address").or("");
+    private static final Param<Boolean> HEALTHY = text("healthy").plainFlag().or(false);
+    private static final Param<String> ACTION = text("action").known("view").or("view");
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                get(ADMIN, "Shows the role and term of each node")
+                        .at("/v1/ns/raft/state")
+                        .immediate(this::peers),
+                get(ADMIN, "Shows the role and term of this node")
+                        .at("/v1/ns/raft/peer")
+                        .immediate(this::own),
+                get(ADMIN, "Shows the leader").at("/v1/ns/raft/leader").immediate(this::leader),
+                get(ADMIN, "Lists the role and term of each node, by pages")
+                        .at("/v1/ns/operator/cluster/states")
+                        .takes(REQUIRED_PAGE, KEYWORD)
+                        .immediate(this::page),
+                get(ADMIN, "Lists the nodes, and whether they are alive")
+                        .at("/v1/ns/operator/servers", "/v1/ns/ops/servers")
+                        .takes(HEALTHY)
+                        .immediate(this::servers),
+                get(ADMIN, "Lists the nodes by site, of which there is one")
+                        .at("/v1/ns/operator/distro/status", "/v1/ns/ops/distro/status")
+                        .takes(ACTION)
+                        .immediate(this::sites));
+    }
+
+    private HttpResponse peers(Request request) {
+        Cluster cluster = view.now();
+        return Responses.object(
+                request,
+                json ->
+                        json.objects(
+                                        "peers",
+                                        cluster.nodes(),
+                                        (one, node) -> peer(one, cluster, node))
+                                .number("services", catalog.counts().services()));
+    }
+
+    /** Returns the nodes for the console of 1.1.3, which uses its own names for the members. */
+    private HttpResponse page(Request request) {
+        Cluster cluster = view.now();
+        List<Node> found =
+                cluster.nodes().stream()
+                        .filter(node -> node.address().toString().contains(request.get(KEYWORD)))
+                        .toList();
+        List<Node> page = Page.of(found, request.get(REQUIRED_PAGE)).items();
+        BiConsumer<JsonWriter, Node> item = (json, node) -> entry(json, cluster, node);
+        return Responses.object(
+                request,
+                json -> json.number("count", found.size()).objects("clusterStateList", page, item));
+    }
+
+    private static void entry(JsonWriter json, Cluster cluster, Node node) {
+        RaftStatus status = node.status().orElse(NOTHING);
+        json.text("nodeIp", node.address().toString())
+                .text("nodeState", state(node, status))
+                .number("clusterTerm", status.term())
+                .number("leaderDueMs", status.electionDue().toMillis())
+                .textOrNull("voteFor", votedFor(cluster, status))
+                .number("heartbeatDueMs", status.heartbeatDue().toMillis());
+    }
+
+    private HttpResponse own(Request request) {
+        Cluster cluster = view.now();
+        return Responses.object(request, json -> peer(json, cluster, cluster.ownNode()));
+    }
+
+    /** Returns the leader as JSON in a string; without a leader the string is "null". */
+    private HttpResponse leader(Request request) {
+        Cluster cluster = view.now();
+        String peer =
+                cluster.leader()
+                        .map(node -> JsonWriter.object(json -> peer(json, cluster, node)))
+                        .map(json -> new String(json, StandardCharsets.UTF_8))
+                        .orElse("null");
+        return Responses.object(request, json -> json.text("leader", peer));
+    }
+
+    /**
+     * Writes a node. Consoles know three roles, so a node that does not answer is shown as a
+     * follower in its last known term, as in 1.1.3; an additional member says that it is not
+     * reachable.
+     */
+    private static void peer(JsonWriter json, Cluster cluster, Node node) {
+        RaftStatus status = node.status().orElse(NOTHING);
+        json.text("ip", node.address().toString())
+                .textOrNull("voteFor", votedFor(cluster, status))
+                .number("term", status.term())
+                .number("leaderDueMs", status.electionDue().toMillis())
+                .number("heartbeatDueMs", status.heartbeatDue().toMillis())
+                .text("state", state(node, status));
+        if (node.liveness() != PeerLiveness.UP) {
+            json.flag("alive", false);
+        }
+    }
+
+    private static @Nullable String votedFor(Cluster cluster, RaftStatus status) {
+        return status.votedFor()
+                .flatMap(cluster::find)
+                .map(node -> node.address().toString())
+                .orElse(null);
+    }
+
+    private static String state(Node node, RaftStatus status) {
+        boolean speaksForItself =
+                node.liveness() == PeerLiveness.UP
+                        && (status.role() == RaftRole.LEADER
+                                || status.role() == RaftRole.CANDIDATE);
+        return (speaksForItself ? status.role() : RaftRole.FOLLOWER).name();
+    }
+
+    private HttpResponse servers(Request request) {
+        List<Node> shown =
+                view.now().nodes().stream()
+                        .filter(node -> !request.get(HEALTHY) || node.liveness() == PeerLiveness.UP)
+                        .toList();
+        return Responses.object(request, json -> json.objects("servers", shown, this::server));
+    }
+
+    private HttpResponse sites(Request request) {
+        Consumer<JsonWriter> sites =
+                json ->
+                        json.object(
+                                "status",
+                                all -> all.objects(SITE, view.now().nodes(), this::server));
+        return Responses.object(request, request.get(ACTION).equals("view") ? sites : _ -> {});
+    }
+
+    private void server(JsonWriter json, Node node) {
+        boolean alive = node.liveness() == PeerLiveness.UP;
+        long lastHeardMillis = runtime.millis() - (alive ? 0 : node.since().toMillis());
+        json.text("ip", node.address().host())
+                .number("servePort", node.address().port())
+                .text("site", SITE)
+                .number("weight", 1)
+                .number("adWeight", 0)
+                .flag("alive", alive)
+                .number("lastRefTime", lastHeardMillis)
+                .text("lastRefTimeStr", STAMP.format(Instant.ofEpochMilli(lastHeardMillis)))
+                .text("key", node.address().toString());
+    }
+}

@@ -1,0 +1,68 @@
+package dev.pharos.server.api.node;
+
+import dev.pharos.core.config.Capacity;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.json.NacosVersion;
+import java.time.Duration;
+
+/**
+ * Mode, login and limits of this node, by which consoles choose what they show.
+ *
+ * <p>Source: golden 30-console-v1/server-state, 54-console-v3/state.
+ *
+ * @param version of the Nacos server as which the node presents itself
+ * @param contentMax largest configuration, in bytes
+ * @param historyRetention age at which rows of the configuration history are removed
+ */
+public record ServerState(
+        NacosVersion version,
+        boolean isStandalone,
+        int httpPort,
+        Login login,
+        long contentMax,
+        Duration historyRetention) {
+    /**
+     * Login that this node requires.
+     *
+     * @param isRequired whether clients need a login
+     * @param hasPage whether a console shows its login page
+     * @param awaitsFirstAdmin whether the console should ask for a first administrator
+     * @param isUnused whether nobody has logged in since a node created the first administrator
+     */
+    public record Login(
+            boolean isRequired, boolean hasPage, boolean awaitsFirstAdmin, boolean isUnused) {}
+
+    /** Writes all members. Those for features that Pharos lacks have the values of Nacos. */
+    public void write(JsonWriter json) {
+        String mode = isStandalone ? "standalone" : "cluster";
+        json.text("version", version.number()).text("startup_mode", mode);
+        if (version == NacosVersion.V2) {
+            json.text("standalone_mode", mode);
+        }
+        json.text("server_port", Integer.toString(httpPort))
+                .text("datasource_platform", "")
+                .text("auth_enabled", Boolean.toString(login.isRequired()))
+                .text("auth_system_type", "nacos")
+                .text("auth_admin_request", Boolean.toString(login.awaitsFirstAdmin()))
+                .text("login_page_enabled", Boolean.toString(login.hasPage()))
+                .text("console_ui_enabled", "true")
+                .text("plugin_datasource_log_enabled", "false")
+                .text("maxContent", Long.toString(contentMax))
+                .text("config_retention_days", Long.toString(historyRetention.toDays()))
+                .text("defaultClusterQuota", "100000")
+                .text("defaultGroupQuota", Integer.toString(Capacity.STANDARD.quota()))
+                .text("defaultMaxSize", Integer.toString(Capacity.STANDARD.contentMax()))
+                .text("defaultMaxAggrCount", Integer.toString(Capacity.STANDARD.aggregatesMax()))
+                .text("defaultMaxAggrSize", Integer.toString(Capacity.STANDARD.aggregateMax()))
+                .text("isManageCapacity", "true")
+                .text("isCapacityLimitCheck", "false")
+                .text("isHealthCheck", "true")
+                .text("maxHealthCheckFailCount", "12")
+                .text("notifyConnectTimeout", "100")
+                .text("notifySocketTimeout", "200")
+                .nullMember("function_mode");
+        if (login.isUnused()) { // Nacos has no such member
+            json.text("auth_unused", "true");
+        }
+    }
+}

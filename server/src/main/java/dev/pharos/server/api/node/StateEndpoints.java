@@ -1,0 +1,106 @@
+package dev.pharos.server.api.node;
+
+import static dev.pharos.server.api.endpoint.Access.ADMIN;
+import static dev.pharos.server.api.endpoint.Access.ANYONE;
+import static dev.pharos.server.api.endpoint.Field.raw;
+import static dev.pharos.server.api.endpoint.Field.text;
+
+import dev.pharos.server.api.endpoint.Api;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.api.response.ResultsV1;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Liveness, readiness and settings of the node, for probes and consoles.
+ *
+ * @param stateV1 the state as v1 shows it, which depends on the port
+ */
+public record StateEndpoints(
+        Supplier<ServerState> stateV1, Supplier<ServerState> stateV3, NodeHealth health)
+        implements Endpoints {
+    private static final Param<Optional<String>> LANGUAGE =
+            text("language")
+                    .about("such as en-US")
+                    .optional()
+                    .in(Api.CONSOLE_V1, raw("language").optional());
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                get(ANYONE, "Answers if the node runs")
+                        .at(
+                                "/v1/console/health/liveness",
+                                "/v2/console/health/liveness",
+                                "/v3/console/health/liveness",
+                                "/v3/admin/core/state/liveness")
+                        .immediate(request -> health(request, Optional.empty())),
+                // The maintainer client of 3.0 looks below ops.
+                get(ANYONE, "Answers if the node serves, and names what it cannot do now")
+                        .at(
+                                "/v1/console/health/readiness",
+                                "/v2/console/health/readiness",
+                                "/v3/console/health/readiness",
+                                "/v3/admin/core/state/readiness",
+                                "/v3/admin/core/ops/readiness")
+                        .immediate(request -> health(request, health.limitation())),
+                get(ANYONE, "Answers UP, or DOWN and the reason why durable writes are refused")
+                        .at("/v1/cs/health")
+                        .immediate(_ -> writeHealth()),
+                get(ANYONE, "Shows the mode, the login and the limits of the node")
+                        .at(
+                                "/v1/console/server/state",
+                                "/v3/console/server/state",
+                                "/v3/admin/core/state")
+                        .immediate(this::showState),
+                get(ANYONE, "Returns the notice for the login page of a console")
+                        .at("/v1/console/server/announcement", "/v3/console/server/announcement")
+                        .takes(LANGUAGE)
+                        .immediate(
+                                r ->
+                                        notice(
+                                                r,
+                                                ServerNotices.announcement(
+                                                        r.get(LANGUAGE), state(r)))),
+                get(ANYONE, "Says where the web console is")
+                        .at("/v1/console/server/guide", "/v3/console/server/guide")
+                        .immediate(request -> notice(request, ServerNotices.GUIDE)),
+                get(ADMIN, "Answers with nothing: no database of machines' labels is connected")
+                        .at("/v1/cmdb/ops/label")
+                        .takes(text("entry").optional(), text("label").optional())
+                        .immediate(_ -> HttpResponse.empty(200)));
+    }
+
+    private static HttpResponse health(Request request, Optional<String> limitation) {
+        return request.api() == Api.CONSOLE_V1
+                ? HttpResponse.text(200, limitation.orElse("OK"))
+                : Results.text(limitation.orElse("ok"));
+    }
+
+    private HttpResponse writeHealth() {
+        return HttpResponse.text(
+                200, health.refusal().get().map(fault -> "DOWN:" + fault.message()).orElse("UP"));
+    }
+
+    /** Consoles get the state without an envelope. */
+    private HttpResponse showState(Request request) {
+        return request.api() == Api.ADMIN_V3
+                ? Results.object(state(request)::write)
+                : HttpResponse.json(200, JsonWriter.object(state(request)::write));
+    }
+
+    private ServerState state(Request request) {
+        return (request.api() == Api.CONSOLE_V1 ? stateV1 : stateV3).get();
+    }
+
+    private static HttpResponse notice(Request request, String text) {
+        return request.api() == Api.CONSOLE_V1 ? ResultsV1.text(200, text) : Results.text(text);
+    }
+}

@@ -1,0 +1,41 @@
+package dev.pharos.server.api.response;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.api.http.ErrorResponder;
+import dev.pharos.server.api.http.HttpCall;
+import dev.pharos.server.api.http.HttpResponse;
+import java.util.Set;
+
+/**
+ * Error responses of the accounts in v1: as those of configurations, but status 400 for whatever
+ * the state forbids. Source: golden 61-auth-v1.
+ */
+final class AuthErrorResponder implements ErrorResponder {
+    private final ErrorResponder others;
+
+    AuthErrorResponder(ErrorResponder others) {
+        this.others = others;
+    }
+
+    @Override
+    public HttpResponse response(HttpCall call, Throwable failure) {
+        boolean isRefused =
+                failure instanceof FaultException refused
+                        && (refused.fault() instanceof Fault.FailedPrecondition
+                                || refused.fault() instanceof Fault.NotFound);
+        return isRefused
+                ? HttpResponse.text(400, ((FaultException) failure).fault().message())
+                : others.response(call, failure);
+    }
+
+    @Override
+    public HttpResponse notFound(HttpCall call) {
+        return others.notFound(call);
+    }
+
+    @Override
+    public HttpResponse methodNotAllowed(HttpCall call, Set<String> allowed) {
+        return others.methodNotAllowed(call, allowed);
+    }
+}

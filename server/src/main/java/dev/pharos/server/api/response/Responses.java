@@ -1,0 +1,89 @@
+package dev.pharos.server.api.response;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.api.endpoint.Api;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpCall;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.spi.StageFailures;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Responses that differ between the APIs by their envelope alone. */
+public final class Responses {
+    private static final String JSON = "application/json";
+    private static final String HTML = "text/html";
+
+    private Responses() {}
+
+    /** Answers {@code ok} when a change is done. */
+    public static CompletionStage<HttpResponse> ok(Request request, CompletionStage<?> change) {
+        return change.thenApply(_ -> ok(request));
+    }
+
+    public static HttpResponse ok(Request request) {
+        return request.api().generation() == 1
+                ? acceptedText(request.call(), 200, "ok")
+                : Results.ok();
+    }
+
+    /** Answers {@code true} when a change is done. */
+    public static CompletionStage<HttpResponse> done(Request request, CompletionStage<?> change) {
+        return change.thenApply(_ -> json(request, "true".getBytes(StandardCharsets.UTF_8)));
+    }
+
+    public static HttpResponse object(Request request, Consumer<JsonWriter> members) {
+        return request.api().generation() == 1
+                ? json(request, JsonWriter.object(members))
+                : Results.object(members);
+    }
+
+    /** Answers with encoded JSON. The naming API v1 refuses a client that does not accept it. */
+    public static HttpResponse json(Request request, byte[] json) {
+        if (request.api().generation() > 1) {
+            return Results.of(result -> result.raw("data", json));
+        }
+        if (request.api() == Api.NAMING_V1) {
+            String accepted = request.call().header("Accept").orElse("*/*");
+            if (!accepted.contains("*/*")
+                    && !accepted.contains("json")
+                    && !accepted.contains("tion/*")) {
+                throw new FaultException(
+                        new Fault.Invalid(Fault.Topic.ACCEPTED_TYPE, "Accept", accepted, JSON));
+            }
+        }
+        return request.api() == Api.CONFIG_V1
+                ? ConfigResponses.json(json)
+                : HttpResponse.json(200, json);
+    }
+
+    /** Returns text, labelled with the first type of {@code Accept}. Source: Nacos 2.5.1. */
+    public static HttpResponse acceptedText(HttpCall call, int status, String text) {
+        String accepted = call.header("Accept").orElse("");
+        HttpResponse response = HttpResponse.text(status, text);
+        if (accepted.startsWith(JSON)) {
+            return response.withContentType(JSON);
+        }
+        return accepted.startsWith(HTML)
+                ? response.withContentType(HTML + ";charset=UTF-8")
+                : response;
+    }
+
+    /** Returns a stage that answers one kind of fault with a response of its own. */
+    public static <F extends Fault> CompletionStage<HttpResponse> recover(
+            CompletionStage<HttpResponse> stage, Class<F> kind, Function<F, HttpResponse> answer) {
+        return stage.exceptionallyCompose(
+                failure ->
+                        StageFailures.fault(failure)
+                                .filter(kind::isInstance)
+                                .map(fault -> completedStage(answer.apply(kind.cast(fault))))
+                                .orElseGet(() -> CompletableFuture.failedStage(failure)));
+    }
+}

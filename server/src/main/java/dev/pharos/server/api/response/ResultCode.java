@@ -1,0 +1,46 @@
+package dev.pharos.server.api.response;
+
+/** Codes of the response envelope, with their fixed texts. Source: http-v2 §2 of the reference. */
+public enum ResultCode {
+    SUCCESS(0, "success"),
+    PARAMETER_MISSING(10_000, "parameter missing"),
+    ACCESS_DENIED(10_001, "access denied"),
+    PARAMETER_INVALID(20_002, "parameter validate error"),
+    NOT_FOUND(20_004, "resource not found"),
+    CONFLICT(20_005, "resource conflict"),
+    WEIGHT_INVALID(21_001, "weight error"),
+    INSTANCE_NOT_FOUND(21_003, "instance not found"),
+    INSTANCE_INVALID(21_004, "instance error"),
+    SELECTOR_INVALID(21_006, "selector error"),
+    SERVICE_EXISTS(21_007, "service already exist"),
+    SERVICE_NOT_FOUND(21_008, "service not exist"),
+    SERVICE_IN_USE(21_009, "service delete failure"),
+    NAMESPACE_INVALID(22_000, "illegal namespace"),
+    NAMESPACE_NOT_FOUND(22_001, "namespace not exist"),
+    NAMESPACE_EXISTS(22_002, "namespace already exist"),
+    NODE_STATE_INVALID(23_000, "illegal state"),
+    SERVER_ERROR(30_000, "server error"),
+    MCP_SERVER_NOT_FOUND(50_000, "MCP server not found"),
+    MCP_VERSION_NOT_FOUND(50_001, "MCP server version not found"),
+    MCP_VERSION_EXISTS(50_002, "MCP server version has existed"),
+    IMPORT_EMPTY(100_005, "Imported file data is empty"),
+    NOTHING_SELECTED(100_006, "No configuration selected");
+
+    private final int number;
+    private final String message;
+
+    ResultCode(int number, String message) {
+        this.number = number;
+        this.message = message;
+    }
+
+    /** Returns the number on the wire. */
+    public int number() {
+        return number;
+    }
+
+    /** Returns the text that clients know for this code. */
+    public String message() {
+        return message;
+    }
+}

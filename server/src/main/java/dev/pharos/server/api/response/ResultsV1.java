@@ -1,0 +1,39 @@
+package dev.pharos.server.api.response;
+
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Responses in the envelope that some endpoints of v1 have, where code 200 means success. */
+public final class ResultsV1 {
+    /** Writes {@code data} as null. */
+    public static final Consumer<JsonWriter> NO_DATA = json -> json.nullMember("data");
+
+    private ResultsV1() {}
+
+    /** Returns a success; {@code data} writes the member of that name. */
+    public static HttpResponse of(Consumer<JsonWriter> data) {
+        return of(200, 200, null, data);
+    }
+
+    /** Returns a text with status 200, whatever its code. */
+    public static HttpResponse text(int code, String text) {
+        return of(200, code, null, json -> json.text("data", text));
+    }
+
+    /** Returns a refusal with status 200. */
+    public static HttpResponse refusal(int code, String message) {
+        return of(200, code, message, NO_DATA);
+    }
+
+    public static HttpResponse of(
+            int status, int code, @Nullable String message, Consumer<JsonWriter> data) {
+        return HttpResponse.json(
+                status,
+                JsonWriter.object(
+                        json ->
+                                data.accept(
+                                        json.number("code", code).textOrNull("message", message))));
+    }
+}

@@ -1,0 +1,45 @@
+package dev.pharos.server.api.response;
+
+import dev.pharos.server.api.endpoint.Api;
+import dev.pharos.server.api.http.ErrorResponder;
+import dev.pharos.server.api.http.Route;
+import dev.pharos.server.api.http.Router;
+import dev.pharos.server.spi.NodeRuntime;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** Creates routers that answer errors in the format of the API that a path belongs to. */
+public final class Routers {
+    private Routers() {}
+
+    /** Returns the router of some routes. {@code context} is the path before those of the APIs. */
+    public static Router of(List<Route> routes, String context, NodeRuntime runtime) {
+        Map<Api, List<Route>> byApi = new EnumMap<>(Api.class);
+        // Unknown paths of v2 and v3 are refused in their envelope also at the port for consoles.
+        byApi.put(Api.V2, new ArrayList<>());
+        byApi.put(Api.CLIENT_V3, new ArrayList<>());
+        for (Route route : routes) {
+            boolean isBelow = route.path().startsWith(context + "/");
+            Api api = isBelow ? Api.of(route.path().substring(context.length())) : Api.OTHER;
+            byApi.computeIfAbsent(api, _ -> new ArrayList<>()).add(route);
+        }
+        List<Router.Section> sections = new ArrayList<>();
+        byApi.forEach(
+                (api, some) -> {
+                    String prefix = api == Api.OTHER ? "" : context + api.prefix();
+                    sections.add(new Router.Section(prefix, some, errors(api, runtime)));
+                });
+        return Router.of(sections, errors(Api.OTHER, runtime));
+    }
+
+    private static ErrorResponder errors(Api api, NodeRuntime runtime) {
+        return switch (api) {
+            case NAMING_V1 -> new NamingErrorResponder(runtime);
+            case AUTH_V1 -> new AuthErrorResponder(new ConfigErrorResponder());
+            case CONFIG_V1, CONSOLE_V1, LOADER_V2, PROMETHEUS, OTHER -> new ConfigErrorResponder();
+            case CONSOLE_V2, V2, AUTH_V3, ADMIN_V3, CONSOLE_V3, CLIENT_V3 -> new ResultErrors();
+        };
+    }
+}

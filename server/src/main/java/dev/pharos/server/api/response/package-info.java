@@ -1,0 +1,5 @@
+/** Responses and refusals in the format of each HTTP API. */
+@NullMarked
+package dev.pharos.server.api.response;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,199 @@
+package dev.pharos.server.api.transfer;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.snakeyaml.engine.v2.api.Dump;
+import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
+
+/**
+ * The file {@code .metadata.yml}: a list of flat maps below the key {@code metadata}. It is read
+ * event by event, so that all values stay text, and nesting and aliases cannot take memory.
+ */
+final class ArchiveMetadata {
+    static final String FILE = ".metadata.yml";
+
+    private static final String ROOT = "metadata";
+    private static final CoreSchema SCHEMA = new CoreSchema();
+    private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
+
+    /** Fits the longest value with all its escapes. The parser holds a line four times over. */
+    private static final int LINE_MAX = 1 << 18;
+
+    private static final int MEMBERS_MAX = 32;
+
+    private final Iterator<Event> events;
+    private Event event;
+
+    private ArchiveMetadata(String yaml) {
+        LoadSettings settings = LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
+        events = new Parse(settings).parseString(yaml).iterator();
+        event = events.next();
+    }
+
+    /** Returns the first line of a file with so many items. */
+    static String head(int items) {
+        return ROOT + (items == 0 ? ": []\n" : ":\n");
+    }
+
+    /** Returns the lines of one item, with a line for each member. */
+    static String item(Map<String, String> members) {
+        StringBuilder yaml = new StringBuilder();
+        members.forEach(
+                (name, value) ->
+                        yaml.append(yaml.isEmpty() ? "- " : "  ")
+                                .append(name)
+                                .append(": ")
+                                .append(written(value)));
+        return yaml.toString();
+    }
+
+    /** Earlier releases read values on several lines inexactly, so line breaks are escaped. */
+    private static String written(String value) {
+        boolean needsEscapes =
+                value.chars()
+                        .anyMatch(c -> Character.isISOControl(c) || c == 0x2028 || c == 0x2029);
+        DumpSettings settings =
+                DumpSettings.builder()
+                        .setDefaultScalarStyle(
+                                needsEscapes ? ScalarStyle.DOUBLE_QUOTED : ScalarStyle.PLAIN)
+                        .setSchema(SCHEMA)
+                        .setSplitLines(false)
+                        .build();
+        return new Dump(settings).dumpToString(value);
+    }
+
+    /**
+     * Returns the items; each has {@code group} and {@code dataId}, and no null members.
+     *
+     * <p>Fails: {@code Invalid}, with the line.
+     */
+    static List<Map<String, String>> read(String yaml) {
+        if (yaml.lines().anyMatch(line -> line.length() > LINE_MAX)) {
+            throw invalid("lines of at most " + LINE_MAX + " characters");
+        }
+        try {
+            return new ArchiveMetadata(yaml).items();
+        } catch (MarkedYamlEngineException e) {
+            throw invalid("YAML; " + e.getProblem() + place(e.getProblemMark()));
+        } catch (YamlEngineException | NumberFormatException e) {
+            throw invalid("YAML; " + e.getMessage());
+        }
+    }
+
+    private List<Map<String, String>> items() {
+        advance();
+        String start = ROOT + ": with a list";
+        require(Event.ID.DocumentStart, start);
+        require(Event.ID.MappingStart, start);
+        if (!scalar(start).equals(Optional.of(ROOT))) {
+            throw unexpected(start);
+        }
+        require(Event.ID.SequenceStart, start);
+        List<Map<String, String>> items = new ArrayList<>();
+        while (!skip(Event.ID.SequenceEnd)) {
+            if (items.size() == ArchiveReader.FILES_MAX) {
+                throw unexpected("at most " + ArchiveReader.FILES_MAX + " configurations");
+            }
+            items.add(members());
+        }
+        require(Event.ID.MappingEnd, "nothing behind the list");
+        require(Event.ID.DocumentEnd, "nothing behind the list");
+        if (event.getEventId() != Event.ID.StreamEnd) {
+            throw unexpected("nothing behind the list");
+        }
+        return items;
+    }
+
+    private Map<String, String> members() {
+        String place = place(event.getStartMark());
+        require(Event.ID.MappingStart, "name: value");
+        Map<String, String> members = new HashMap<>();
+        while (!skip(Event.ID.MappingEnd)) {
+            String name = scalar("name: value").orElse("");
+            if (members.containsKey(name)) {
+                throw unexpected(name + " only once");
+            }
+            String value = value().orElse(null);
+            if (members.size() == MEMBERS_MAX || (value != null && value.length() > LINE_MAX)) {
+                throw invalid("fewer or shorter values for the configuration" + place);
+            }
+            if (value != null) {
+                members.put(name, value);
+            }
+        }
+        for (String name : List.of("group", "dataId")) {
+            if (members.getOrDefault(name, "").isBlank()) {
+                throw invalid(name + " for the configuration" + place);
+            }
+        }
+        return Map.copyOf(members);
+    }
+
+    /** Joins a list, as people write tags, with commas. */
+    private Optional<String> value() {
+        if (!skip(Event.ID.SequenceStart)) {
+            return scalar("a text");
+        }
+        StringBuilder parts = new StringBuilder();
+        while (!skip(Event.ID.SequenceEnd)) {
+            scalar("a text")
+                    .ifPresent(part -> parts.append(parts.isEmpty() ? "" : ",").append(part));
+        }
+        return Optional.of(parts.toString());
+    }
+
+    private Optional<String> scalar(String expected) {
+        if (!(event instanceof ScalarEvent scalar)) {
+            throw unexpected(expected);
+        }
+        advance();
+        return Optional.of(scalar.getValue())
+                .filter(value -> !scalar.isPlain() || !NULLS.contains(value));
+    }
+
+    private void require(Event.ID kind, String expected) {
+        if (!skip(kind)) {
+            throw unexpected(expected);
+        }
+    }
+
+    private boolean skip(Event.ID kind) {
+        boolean isThere = event.getEventId() == kind;
+        if (isThere) {
+            advance();
+        }
+        return isThere;
+    }
+
+    private void advance() {
+        event = events.next();
+    }
+
+    private FaultException unexpected(String expected) {
+        return invalid(expected + place(event.getStartMark()));
+    }
+
+    private static String place(Optional<Mark> mark) {
+        return mark.map(at -> " in line " + (at.getLine() + 1)).orElse("");
+    }
+
+    private static FaultException invalid(String expected) {
+        return new FaultException(new Fault.Invalid(FILE, "unreadable", expected));
+    }
+}

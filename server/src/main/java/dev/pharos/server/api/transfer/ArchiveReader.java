@@ -1,0 +1,319 @@
+package dev.pharos.server.api.transfer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.text.CommaList;
+import dev.pharos.core.text.TextEncoding;
+import dev.pharos.server.api.transfer.FileRemark.Kind;
+import dev.pharos.server.api.transfer.ZipReader.PackedFile;
+import dev.pharos.server.service.config.ConfigImportService.Entry;
+import dev.pharos.server.service.config.ConfigTypes;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.zip.ZipException;
+
+/**
+ * Reads a {@link ConfigArchive} of either form, also after it was unpacked, edited and zipped again
+ * on Windows or macOS. Each file becomes an entry or gets a remark.
+ */
+final class ArchiveReader {
+    static final int FILES_MAX = 100_000;
+
+    /** Part of the heap that the contents of one archive may take. */
+    private static final int HEAP_SHARE = 6;
+
+    /** A shorter text with zero bytes tells too little about its encoding. */
+    private static final int UTF16_MIN_BYTES = 8;
+
+    private static final int BYTES_MIN = 16 << 20;
+    private static final int BYTES_MAX = 1 << 30;
+
+    /** Files that systems and editors add. A configuration with such a name must be listed. */
+    private static final Pattern ADDED =
+            Pattern.compile(
+                    "(^|/)((__MACOSX|\\.git|\\.svn|\\.idea|\\.vscode|\\.vs)/"
+                            + "|\\._|~\\$|(\\.DS_Store|Thumbs\\.db|desktop\\.ini|Icon\r)$)"
+                            + "|(~|\\.sw[op])$",
+                    Pattern.CASE_INSENSITIVE);
+
+    /** Parsed metadata takes several times the memory of its text. */
+    private static final int METADATA_SHARE = 4;
+
+    private final ZipReader zip;
+    private final int unpackedMaxBytes;
+    private final int contentMaxBytes;
+
+    /** Files that are not dealt with yet. A zip may have several with one name. */
+    private final Map<String, List<PackedFile>> files = new LinkedHashMap<>();
+
+    private final List<Entry> entries = new ArrayList<>();
+    private final List<FileRemark> remarks = new ArrayList<>();
+
+    /** Contents of an archive. */
+    record Contents(List<Entry> entries, List<FileRemark> remarks) {}
+
+    private ArchiveReader(byte[] archive, int contentMaxBytes) {
+        this.unpackedMaxBytes =
+                Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_SHARE, BYTES_MIN, BYTES_MAX);
+        this.contentMaxBytes = contentMaxBytes;
+        this.zip = new ZipReader(archive, FILES_MAX, unpackedMaxBytes);
+        for (PackedFile file : zip.files()) {
+            files.computeIfAbsent(file.name(), _ -> new ArrayList<>()).add(file);
+        }
+    }
+
+    /**
+     * Reads an archive. A file that is too large for a content is not unpacked.
+     *
+     * <p>Fails: {@code TooLarge}, before anything is unpacked; {@code Invalid} for a damaged zip,
+     * and for metadata that cannot be read.
+     */
+    static Contents read(byte[] archive, int contentMaxBytes) {
+        return new ArchiveReader(archive, contentMaxBytes).contents();
+    }
+
+    private Contents contents() {
+        Optional<String> second = outermost(ArchiveMetadata.FILE);
+        if (second.isPresent()) {
+            readListed(folder(second.get()), ArchiveMetadata.read(takeMetadata(second.get())));
+            outermost(ConfigArchive.APPLICATIONS).ifPresent(files::remove);
+            ignoreAdded();
+            files.keySet()
+                    .forEach(
+                            name ->
+                                    remark(
+                                            Kind.UNRECOGNIZED,
+                                            name,
+                                            "it is not listed in " + second.get()));
+        } else {
+            ignoreAdded();
+            Optional<String> first = outermost(ConfigArchive.APPLICATIONS);
+            Map<String, String> applications =
+                    applications(first.map(this::takeMetadata).orElse(""));
+            readUnlisted(
+                    first.map(ArchiveReader::folder).orElseGet(this::wrappingFolder), applications);
+        }
+        return new Contents(entries, remarks);
+    }
+
+    private Optional<String> outermost(String file) {
+        return files.keySet().stream()
+                .filter(name -> name.equals(file) || name.endsWith("/" + file))
+                .min(Comparator.comparingInt(String::length));
+    }
+
+    /** Returns the name up to its last slash, with it. */
+    private static String folder(String name) {
+        return name.substring(0, name.lastIndexOf('/') + 1);
+    }
+
+    /**
+     * Returns the folder around the folders of the groups, if all files agree on one. A lone {@code
+     * a/b/c} may as well be in a subfolder of its group. Source: golden
+     * 23-config-v1-import-export/imp-deep.
+     */
+    private String wrappingFolder() {
+        List<String> folders =
+                files.keySet().stream()
+                        .map(ArchiveReader::folder)
+                        .filter(group -> !group.isEmpty())
+                        .map(group -> folder(group.substring(0, group.length() - 1)))
+                        .distinct()
+                        .toList();
+        return folders.size() == 1 && zip.entryCount() > 1 ? folders.getFirst() : "";
+    }
+
+    private List<PackedFile> take(String name) {
+        return Optional.ofNullable(files.remove(name)).orElse(List.of());
+    }
+
+    private String takeMetadata(String name) {
+        List<PackedFile> found = take(name);
+        try {
+            if (found.size() > 1) {
+                throw new ZipException("it is in the zip more than once");
+            }
+            byte[] bytes = zip.unpack(found.getFirst(), unpackedMaxBytes / METADATA_SHARE);
+            return TextEncoding.withoutMark(
+                    utf8(bytes).orElseGet(() -> new String(bytes, TextEncoding.detect(bytes))));
+        } catch (ZipException e) {
+            throw new FaultException(
+                    new Fault.Invalid(name, "unreadable", "a text; " + e.getMessage()));
+        }
+    }
+
+    private void ignoreAdded() {
+        for (String name : List.copyOf(files.keySet())) {
+            if (ADDED.matcher(name).find()) {
+                files.remove(name);
+                remark(Kind.IGNORED, name, "a system or an editor has added it");
+            }
+        }
+    }
+
+    private void readListed(String folder, List<Map<String, String>> items) {
+        // Exact names first, so that no item takes the file of another.
+        List<List<PackedFile>> exact =
+                items.stream().map(item -> take(folder + name(item))).toList();
+        Map<String, List<String>> renamed =
+                files.keySet().stream().collect(Collectors.groupingBy(ArchiveReader::portable));
+        for (int i = 0; i < items.size(); i++) {
+            Map<String, String> item = items.get(i);
+            String name = folder + name(item);
+            List<String> similar = renamed.getOrDefault(portable(name), List.of());
+            List<PackedFile> found =
+                    exact.get(i).isEmpty() && similar.size() == 1
+                            ? take(similar.getFirst())
+                            : exact.get(i);
+            if (found.isEmpty()) {
+                remark(
+                        Kind.UNRECOGNIZED,
+                        name,
+                        "it is listed in "
+                                + ArchiveMetadata.FILE
+                                + ", but the zip has no file for it");
+            }
+            found.forEach(file -> add(file, item));
+        }
+    }
+
+    private static EntryName name(Map<String, String> item) {
+        return new EntryName(item.getOrDefault("group", ""), item.getOrDefault("dataId", ""));
+    }
+
+    /**
+     * Returns what Windows and macOS keep of a name: they merge folders that differ in case,
+     * replace colons, drop dots at the end, and split accents from their letters.
+     */
+    private static String portable(String name) {
+        return composed(name)
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[:\\x{F03A}\\x{F022}]", "_")
+                .replaceAll("\\.(?=/|$)", "");
+    }
+
+    private static String composed(String name) {
+        return Normalizer.normalize(name, Normalizer.Form.NFC);
+    }
+
+    private static Map<String, String> applications(String lines) {
+        Map<String, String> applications = new HashMap<>();
+        for (String line : lines.lines().filter(one -> !one.isBlank()).limit(FILES_MAX).toList()) {
+            int equals = line.indexOf('=');
+            if (equals > 0) {
+                applications.put(
+                        line.substring(0, equals).strip(), line.substring(equals + 1).strip());
+            }
+        }
+        return applications;
+    }
+
+    private void readUnlisted(String folder, Map<String, String> applications) {
+        for (PackedFile file : files.values().stream().flatMap(List::stream).toList()) {
+            Optional<EntryName> name =
+                    file.name().startsWith(folder)
+                            ? EntryName.parse(composed(file.name().substring(folder.length())))
+                            : Optional.empty();
+            if (name.isEmpty()) {
+                remark(
+                        Kind.UNRECOGNIZED,
+                        file.name(),
+                        "its name is not " + folder + "GROUP/DATA_ID");
+                continue;
+            }
+            String group = name.get().group();
+            String dataId = name.get().dataId();
+            Map<String, String> item = new HashMap<>(Map.of("group", group, "dataId", dataId));
+            Optional.ofNullable(applications.get(ConfigArchive.applicationKey(group, dataId)))
+                    .ifPresent(app -> item.put("appName", app));
+            add(file, item);
+        }
+    }
+
+    private void add(PackedFile file, Map<String, String> item) {
+        try {
+            String word = item.getOrDefault("type", "");
+            entries.add(
+                    new Entry(
+                            name(item).group(),
+                            name(item).dataId(),
+                            text(file, item.containsKey(ConfigArchive.HAS_MARK)),
+                            ConfigTypes.ofWord(word).orElse(word.strip()),
+                            item.getOrDefault("encryptedDataKey", ""),
+                            new ConfigMetadata(
+                                    Optional.ofNullable(item.get("appName")),
+                                    Optional.ofNullable(item.get("configTags"))
+                                            .map(CommaList::parse),
+                                    Optional.ofNullable(item.get("desc")),
+                                    Optional.ofNullable(item.get("use")),
+                                    Optional.ofNullable(item.get("effect")),
+                                    Optional.ofNullable(item.get("schema")))));
+            if (!word.isBlank() && ConfigTypes.ofWord(word).isEmpty()) {
+                remark(
+                        Kind.CONVERTED,
+                        file.name(),
+                        "its type " + word + " is unknown, and counts as text");
+            }
+        } catch (ZipException e) {
+            remark(Kind.UNRECOGNIZED, file.name(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns the text of a file. Its line ends stay, as they may be meant. */
+    private String text(PackedFile file, boolean keepsMark) throws ZipException {
+        byte[] bytes = zip.unpack(file, contentMaxBytes);
+        Optional<String> utf8 = utf8(bytes);
+        Charset encoding =
+                utf8.isPresent()
+                        ? UTF_8
+                        : TextEncoding.recommend(bytes).orElseThrow(ArchiveReader::noText);
+        String decoded = utf8.orElseGet(() -> new String(bytes, encoding));
+        if (utf8.isEmpty() && decoded.contains("\0")) {
+            throw noText();
+        }
+        String text = keepsMark ? decoded : TextEncoding.withoutMark(decoded);
+        if (utf8.isEmpty()) {
+            remark(Kind.CONVERTED, file.name(), "it was read as " + encoding);
+        } else if (text.length() < decoded.length()) {
+            remark(Kind.CONVERTED, file.name(), "its byte-order mark was removed");
+        }
+        return text;
+    }
+
+    private static ZipException noText() {
+        return new ZipException("it is no text in a known encoding; save it in UTF-8");
+    }
+
+    /** Decodes UTF-8. Latin text in UTF-16 is valid UTF-8 too, but has many zero bytes. */
+    private static Optional<String> utf8(byte[] bytes) {
+        try {
+            String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            boolean mayBeUtf16 =
+                    bytes.length % 2 == 0 && bytes.length >= UTF16_MIN_BYTES && text.contains("\0");
+            return mayBeUtf16 && !TextEncoding.detect(bytes).equals(UTF_8)
+                    ? Optional.empty()
+                    : Optional.of(text);
+        } catch (CharacterCodingException _) {
+            return Optional.empty();
+        }
+    }
+
+    private void remark(Kind kind, String name, String reason) {
+        remarks.add(new FileRemark(kind, name, reason));
+    }
+}

@@ -1,0 +1,128 @@
+package dev.pharos.server.api.transfer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.Configuration;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * Zip file with configurations, which {@link ArchiveReader} reads. In the first form, {@code
+ * .meta.yml} has the application of each configuration that has one; in the second, {@code
+ * .metadata.yml} has all metadata of each. Nacos ignores the members that it does not know.
+ *
+ * <p>Source: golden 23-config-v1-import-export.
+ *
+ * @param leftOut gray releases of the selected configurations; an archive has no place for them
+ * @param isSecondForm whether to write {@code .metadata.yml}
+ */
+public record ConfigArchive(
+        List<Configuration> configs, List<GrayName> leftOut, boolean isSecondForm) {
+    static final String APPLICATIONS = ".meta.yml";
+
+    /** Member that tells a byte-order mark of the content from one that an editor has added. */
+    static final String HAS_MARK = "byteOrderMark";
+
+    /** Keeps the comment of the zip below its limit of 65,535 bytes. */
+    private static final int COMMENT_LINES_MAX = 50;
+
+    /** Writes an archive of these configurations, which names no gray releases. */
+    public static void write(OutputStream out, List<Configuration> configs, boolean isSecondForm)
+            throws IOException {
+        new ConfigArchive(configs, List.of(), isSecondForm).writeTo(out);
+    }
+
+    void writeTo(OutputStream out) throws IOException {
+        try (ZipOutputStream zip = new ZipOutputStream(out, UTF_8)) {
+            if (!leftOut.isEmpty()) {
+                zip.setComment(comment(COMMENT_LINES_MAX));
+            }
+            for (Configuration config : configs) {
+                String name = new EntryName(config.key().group(), config.key().dataId()).toString();
+                add(zip, name, config.content().text());
+            }
+            if (isSecondForm) {
+                add(
+                        zip,
+                        ArchiveMetadata.FILE,
+                        comment(leftOut.size()) + ArchiveMetadata.head(configs.size()));
+                for (Configuration config : configs) {
+                    zip.write(ArchiveMetadata.item(members(config)).getBytes(UTF_8));
+                }
+            } else if (!applications().isEmpty()) {
+                add(zip, APPLICATIONS, applications());
+            }
+        }
+    }
+
+    private static void add(ZipOutputStream zip, String name, String text) throws IOException {
+        zip.putNextEntry(new ZipEntry(name));
+        zip.write(text.getBytes(UTF_8));
+    }
+
+    private String comment(int linesMax) {
+        return leftOut.isEmpty()
+                ? ""
+                : leftOut.stream()
+                        .limit(linesMax)
+                        .map(
+                                gray ->
+                                        "#   "
+                                                + new EntryName(gray.group(), gray.dataId())
+                                                + " ("
+                                                + gray.name()
+                                                + ")\n")
+                        .collect(
+                                Collectors.joining(
+                                        "",
+                                        "# gray releases left out: " + leftOut.size() + "\n",
+                                        ""));
+    }
+
+    private String applications() {
+        StringBuilder lines = new StringBuilder();
+        for (Configuration config : configs) {
+            String app = config.metadata().app().orElse("");
+            if (!app.isEmpty()) {
+                lines.append(applicationKey(config.key().group(), config.key().dataId()));
+                lines.append('=').append(app).append("\r\n");
+            }
+        }
+        return lines.toString();
+    }
+
+    /** In this key, {@code ~} stands for the last dot of the dataId. */
+    static String applicationKey(String group, String dataId) {
+        int dot = dataId.lastIndexOf('.');
+        String name = dot < 0 ? dataId : dataId.substring(0, dot) + "~" + dataId.substring(dot + 1);
+        return group + "." + name + ".app";
+    }
+
+    private static Map<String, String> members(Configuration config) {
+        ConfigMetadata metadata = config.metadata();
+        Map<String, String> members = new TreeMap<>();
+        members.put("group", config.key().group());
+        members.put("dataId", config.key().dataId());
+        members.put("type", config.content().type());
+        members.put("appName", metadata.app().orElse(""));
+        metadata.tags().ifPresent(tags -> members.put("configTags", String.join(",", tags)));
+        metadata.desc().ifPresent(desc -> members.put("desc", desc));
+        metadata.use().ifPresent(use -> members.put("use", use));
+        metadata.effect().ifPresent(effect -> members.put("effect", effect));
+        metadata.schema().ifPresent(schema -> members.put("schema", schema));
+        if (!config.content().encryptedKey().isEmpty()) {
+            members.put("encryptedDataKey", config.content().encryptedKey());
+        }
+        if (config.content().text().startsWith("\uFEFF")) {
+            members.put(HAS_MARK, "kept");
+        }
+        return members;
+    }
+}

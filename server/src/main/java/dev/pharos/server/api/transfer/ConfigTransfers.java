@@ -1,0 +1,180 @@
+package dev.pharos.server.api.transfer;
+
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.server.api.config.ConfigBodies;
+import dev.pharos.server.api.http.HttpCall;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.transfer.TransferOutcome.Refusal;
+import dev.pharos.server.service.Page;
+import dev.pharos.server.service.config.ConfigImportService;
+import dev.pharos.server.service.config.ConfigImportService.Entry;
+import dev.pharos.server.service.config.ConfigImportService.Progress;
+import dev.pharos.server.service.config.ConfigImportService.Target;
+import dev.pharos.server.service.config.ConfigSearch;
+import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.spi.Caller;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Exports, imports and clones configurations. */
+public final class ConfigTransfers {
+    private static final DateTimeFormatter STAMP =
+            DateTimeFormatter.ofPattern("yyyyMMddHHmmss").withZone(ZoneOffset.UTC);
+
+    private final ConfigService configs;
+    private final ConfigImportService imports;
+    private final ConfigBodies bodies;
+
+    /** Shorter than the time after which a connection without output is closed. */
+    private static final Duration WAITING_INTERVAL = Duration.ofSeconds(5);
+
+    /** Held while an archive is unpacked and stored, since each may take a sixth of the heap. */
+    private final Lock unpacking = new ReentrantLock(true);
+
+    public ConfigTransfers(
+            ConfigService configs, ConfigImportService imports, ConfigBodies bodies) {
+        this.configs = configs;
+        this.imports = imports;
+        this.bodies = bodies;
+    }
+
+    /**
+     * Returns an archive of the configurations with these ids, or without ids of those that a
+     * search finds.
+     *
+     * @param isSecondForm whether the archive describes each configuration
+     */
+    public HttpResponse export(
+            HttpCall call,
+            Caller caller,
+            List<Long> ids,
+            ConfigSearch search,
+            boolean isSecondForm) {
+        List<Configuration> chosen =
+                ids.isEmpty()
+                        ? configs.search(caller, search, new Page.Request(1, Integer.MAX_VALUE))
+                                .items()
+                        : ids.stream()
+                                .flatMap(id -> configs.findById(caller, id).stream())
+                                .toList();
+        String name = "nacos_config_export_" + STAMP.format(Instant.now()) + ".zip";
+        List<GrayName> leftOut = new ArrayList<>();
+        chosen.forEach(config -> leftOut.addAll(grays(caller, config)));
+        if (ids.isEmpty()) {
+            configs.searchGrayOnly(caller, search).stream()
+                    .flatMap(GrayName::allOf)
+                    .forEach(leftOut::add);
+        }
+        HttpResponse archive =
+                bodies.archive(
+                                call,
+                                chosen,
+                                new ConfigArchive(chosen, leftOut, isSecondForm)::writeTo)
+                        .withHeader("Content-Disposition", "attachment;filename=" + name);
+        return leftOut.isEmpty()
+                ? archive
+                : archive.withHeader("Gray-Releases-Left-Out", String.valueOf(leftOut.size()));
+    }
+
+    private List<GrayName> grays(Caller caller, Configuration config) {
+        return configs.find(caller, config.key()).stream()
+                .flatMap(view -> GrayName.allOf(view.value()))
+                .toList();
+    }
+
+    /** Stores the configurations of an archive. Blocks. */
+    public TransferOutcome importArchive(
+            Optional<HttpCall.Upload> file, Caller caller, Target target, Progress progress) {
+        if (file.isEmpty()) {
+            return TransferOutcome.refused(Refusal.NO_FILE);
+        }
+        if (!imports.isKnown(target.namespace())) {
+            return TransferOutcome.refused(Refusal.NAMESPACE_UNKNOWN);
+        }
+        if (!ZipReader.isZip(file.get().content())) {
+            return TransferOutcome.refused(Refusal.NO_ZIP);
+        }
+        if (!awaitTurn(progress)) {
+            return TransferOutcome.empty(List.of());
+        }
+        try {
+            ArchiveReader.Contents contents =
+                    ArchiveReader.read(file.get().content(), configs.contentMaxBytes());
+            return contents.entries().isEmpty()
+                    ? TransferOutcome.empty(contents.remarks())
+                    : TransferOutcome.of(
+                            imports.store(caller, target, contents.entries(), progress),
+                            contents.remarks(),
+                            List.of());
+        } finally {
+            unpacking.unlock();
+        }
+    }
+
+    /**
+     * Waits until no other archive is unpacked, and reports meanwhile that nothing is written yet.
+     * Returns false if the caller has gone.
+     */
+    private boolean awaitTurn(Progress progress) {
+        try {
+            while (!unpacking.tryLock(WAITING_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                if (!progress.reached(0, 0)) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** Configuration to clone; without a name it keeps its own. */
+    public record Selected(long id, Optional<String> group, Optional<String> dataId) {}
+
+    /** Stores configurations under other names or in another namespace. Blocks. */
+    public TransferOutcome clone(List<Selected> selected, Caller caller, Target target) {
+        if (selected.isEmpty()) {
+            return TransferOutcome.refused(Refusal.NOTHING_SELECTED);
+        }
+        if (!imports.isKnown(target.namespace())) {
+            return TransferOutcome.refused(Refusal.NAMESPACE_UNKNOWN);
+        }
+        List<Entry> entries = new ArrayList<>();
+        List<FileRemark> remarks = new ArrayList<>();
+        List<GrayName> leftOut = new ArrayList<>();
+        for (Selected one : selected.stream().distinct().toList()) {
+            Optional<Configuration> found = configs.findById(caller, one.id());
+            if (found.isEmpty()) {
+                remarks.add(
+                        new FileRemark(
+                                FileRemark.Kind.UNRECOGNIZED,
+                                String.valueOf(one.id()),
+                                "no configuration has this id"));
+                continue;
+            }
+            ConfigKey key = found.get().key();
+            entries.add(
+                    Entry.of(
+                            found.get(),
+                            one.group().orElse(key.group()),
+                            one.dataId().orElse(key.dataId())));
+            leftOut.addAll(grays(caller, found.get()));
+        }
+        return entries.isEmpty()
+                ? TransferOutcome.empty(remarks)
+                : TransferOutcome.of(
+                        imports.store(caller, target, entries, Progress.UNOBSERVED),
+                        remarks,
+                        leftOut);
+    }
+}

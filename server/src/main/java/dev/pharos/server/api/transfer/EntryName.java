@@ -1,0 +1,58 @@
+package dev.pharos.server.api.transfer;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Name of a configuration in an archive: {@code group/dataId}. Characters that could lead out of a
+ * folder when the archive is unpacked are percent-encoded; names of configurations have no percent
+ * sign, so they can be decoded again.
+ */
+record EntryName(String group, String dataId) {
+    private static final String DOTS = "\\.+";
+
+    /** Parses a name; empty unless it has exactly two parts. */
+    static Optional<EntryName> parse(String name) {
+        int slash = name.indexOf('/');
+        boolean hasTwoParts =
+                slash > 0 && slash == name.lastIndexOf('/') && slash < name.length() - 1;
+        return hasTwoParts
+                ? Optional.of(
+                        new EntryName(
+                                decode(name.substring(0, slash)),
+                                decode(name.substring(slash + 1))))
+                : Optional.empty();
+    }
+
+    @Override
+    public String toString() {
+        return encode(group) + "/" + encode(dataId);
+    }
+
+    private static String encode(String part) {
+        StringBuilder encoded = new StringBuilder();
+        boolean isDots = part.matches(DOTS);
+        part.codePoints()
+                .forEach(
+                        c -> {
+                            boolean isSafe = c != '%' && c != '/' && c != '\\' && c >= ' ';
+                            if (isSafe && !isDots) {
+                                encoded.appendCodePoint(c);
+                            } else {
+                                encoded.append('%').append("%02X".formatted(c));
+                            }
+                        });
+        return encoded.toString();
+    }
+
+    private static String decode(String part) {
+        return Pattern.compile("%([0-9A-F]{2})")
+                .matcher(part)
+                .replaceAll(
+                        found ->
+                                Matcher.quoteReplacement(
+                                        String.valueOf(
+                                                (char) Integer.parseInt(found.group(1), 16))));
+    }
+}

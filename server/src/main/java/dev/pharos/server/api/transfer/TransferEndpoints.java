@@ -1,0 +1,206 @@
+package dev.pharos.server.api.transfer;
+
+import static dev.pharos.server.api.config.ConfigParams.APP;
+import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.Api.CONFIG_V1;
+import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
+import static dev.pharos.server.api.endpoint.Field.text;
+import static java.util.concurrent.CompletableFuture.supplyAsync;
+
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.api.config.ConfigParams;
+import dev.pharos.server.api.endpoint.Api;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Field;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpCall;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.transfer.ConfigTransfers.Selected;
+import dev.pharos.server.service.config.ConfigImportService.ImportPolicy;
+import dev.pharos.server.service.config.ConfigImportService.Progress;
+import dev.pharos.server.service.config.ConfigImportService.Target;
+import dev.pharos.server.service.config.ConfigSearch;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/**
+ * Exports, imports and clones configurations. Source: Nacos 2.5.1 and 3.0.3.
+ *
+ * @param tasks runs the transfers of v1, whose path is that of reads and publishes
+ */
+public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) implements Endpoints {
+    private static final String V1 = "/v1/cs/configs";
+
+    public static final Param<Optional<HttpCall.Upload>> ARCHIVE = Field.file("file").optional();
+    public static final Param<ImportPolicy> POLICY =
+            text("policy")
+                    .known("ABORT", "SKIP", "OVERWRITE")
+                    .about("what to do with a configuration that exists")
+                    .nonBlank()
+                    .as(TransferEndpoints::policy)
+                    .or(ImportPolicy.ABORT);
+
+    private static final Param<String> AUTHOR =
+            text("srcUser").formerly("src_user").or("").in(CONFIG_V1, text("src_user").or(""));
+    private static final Param<Target> IMPORT_TARGET =
+            Param.of(
+                    NAMESPACE.in(
+                            CONFIG_V1, text("namespace").as(Namespace::of).or(Namespace.PUBLIC)),
+                    POLICY,
+                    AUTHOR,
+                    Target::new);
+    private static final Param<Target> CLONE_TARGET =
+            Param.of(
+                    text("namespaceId")
+                            .required()
+                            .in(CONFIG_V1, text("tenant").required())
+                            .in(Api.CONSOLE_V3, text("targetNamespaceId").required())
+                            .map(Namespace::of),
+                    POLICY,
+                    AUTHOR,
+                    Target::new);
+    private static final Param<List<Selected>> SELECTED =
+            selection("cfgId", "group", "dataId")
+                    .in(Api.ADMIN_V3, selection("configId", "targetGroupName", "targetDataId"));
+
+    private static final Param<List<Long>> IDS = text("ids").longIntegers().or(List.of());
+    private static final Param<String> DATA_ID = text("dataId").or("");
+    private static final Param<String> GROUP = text("group").or("");
+    private static final Param<ConfigSearch> SEARCH =
+            ConfigParams.searchV3(Param.of(_ -> true))
+                    .in(
+                            CONFIG_V1,
+                            Param.of(
+                                    r ->
+                                            new ConfigSearch(
+                                                    r.get(NAMESPACE),
+                                                    r.get(DATA_ID),
+                                                    r.get(GROUP),
+                                                    r.get(APP),
+                                                    List.of(),
+                                                    List.of(),
+                                                    true),
+                                    NAMESPACE,
+                                    DATA_ID,
+                                    GROUP,
+                                    APP));
+
+    @Override
+    public List<Endpoint> endpoints() {
+        Param<Boolean> isClone = text("clone").is("true");
+        return List.of(
+                get(USER, "Exports configurations as a zip, by their ids or else by a search")
+                        .at("/v3/admin/cs/config/export", "/v3/console/cs/config/export2")
+                        .takes(SEARCH, IDS)
+                        .blocking(request -> export(request, true)),
+                get(USER, "Exports configurations as a zip, by their ids or else by a search")
+                        .at(V1)
+                        .when(text("exportV2").is("true"))
+                        .takes(SEARCH, IDS)
+                        .async(request -> supplyAsync(() -> export(request, true), tasks)),
+                get(USER, "Exports configurations as a zip without their types")
+                        .at(V1)
+                        .when(text("export").is("true"))
+                        .takes(SEARCH, IDS)
+                        .async(request -> supplyAsync(() -> export(request, false), tasks)),
+                post(USER, "Imports the configurations of a zip")
+                        .at("/v3/admin/cs/config/import", "/v3/console/cs/config/import")
+                        .takes(IMPORT_TARGET, ARCHIVE)
+                        .blocking(request -> importArchive(request).response()),
+                post(USER, "Imports the configurations of a zip")
+                        .at(V1)
+                        .when(text("import").is("true"))
+                        .takes(IMPORT_TARGET, ARCHIVE)
+                        .async(
+                                r ->
+                                        supplyAsync(
+                                                () -> importArchive(r).responseV1("import success"),
+                                                tasks)),
+                post(USER, "Copies configurations to a namespace, perhaps under other names")
+                        .at("/v3/admin/cs/config/clone", "/v3/console/cs/config/clone")
+                        .takes(CLONE_TARGET, SELECTED)
+                        .blocking(
+                                r ->
+                                        transfers
+                                                .clone(
+                                                        r.get(SELECTED),
+                                                        r.caller(),
+                                                        r.get(CLONE_TARGET))
+                                                .response()),
+                post(USER, "Copies configurations to a namespace, perhaps under other names")
+                        .at(V1)
+                        .when(isClone)
+                        .takes(SELECTED, CLONE_TARGET)
+                        .async(request -> cloneV1(request, request.get(SELECTED))),
+                get(USER, "Copies configurations to a namespace, as in Nacos 1.1.3")
+                        .at(V1)
+                        .when(isClone)
+                        .takes(IDS, CLONE_TARGET)
+                        .async(this::cloneByIds));
+    }
+
+    private HttpResponse export(Request request, boolean isSecondForm) {
+        HttpResponse zip =
+                transfers.export(
+                        request.call(),
+                        request.caller(),
+                        request.get(IDS),
+                        request.get(SEARCH),
+                        isSecondForm);
+        return request.api() == CONFIG_V1
+                ? zip.withContentType("application/octet-stream;charset=UTF-8")
+                : zip;
+    }
+
+    private TransferOutcome importArchive(Request request) {
+        return transfers.importArchive(
+                request.get(ARCHIVE),
+                request.caller(),
+                request.get(IMPORT_TARGET),
+                Progress.UNOBSERVED);
+    }
+
+    private CompletionStage<HttpResponse> cloneByIds(Request request) {
+        return cloneV1(
+                request,
+                request.get(IDS).stream()
+                        .map(id -> new Selected(id, Optional.empty(), Optional.empty()))
+                        .toList());
+    }
+
+    private CompletionStage<HttpResponse> cloneV1(Request request, List<Selected> selected) {
+        return supplyAsync(
+                        () ->
+                                transfers.clone(
+                                        selected, request.caller(), request.get(CLONE_TARGET)),
+                        tasks)
+                .thenApply(outcome -> outcome.responseV1("Clone Completed Successfully"));
+    }
+
+    /** Returns the configurations that a JSON body selects, with the names of its members. */
+    private static Param<List<Selected>> selection(String id, String group, String dataId) {
+        Function<JsonObject, Selected> selected =
+                one ->
+                        new Selected(
+                                one.number(id, 0),
+                                one.text(group).filter(name -> !name.isBlank()),
+                                one.text(dataId).filter(name -> !name.isBlank()));
+        return Field.jsonArray(id, group, dataId)
+                .map(body -> Json.parseObjects(body).stream().map(selected).toList());
+    }
+
+    private static ImportPolicy policy(String name) {
+        try {
+            return ImportPolicy.valueOf(name);
+        } catch (IllegalArgumentException _) {
+            throw Field.invalid("policy", name, "ABORT, SKIP or OVERWRITE");
+        }
+    }
+}

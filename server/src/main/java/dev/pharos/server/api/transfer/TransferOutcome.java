@@ -1,0 +1,156 @@
+package dev.pharos.server.api.transfer;
+
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.ConfigResponses;
+import dev.pharos.server.api.response.ResultCode;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.api.transfer.FileRemark.Kind;
+import dev.pharos.server.service.config.ConfigImportService.NotStored;
+import dev.pharos.server.service.config.ConfigImportService.Report;
+import java.util.List;
+import java.util.Optional;
+
+/** Result of an import or a clone, and the data of the answer, which all APIs share. */
+public final class TransferOutcome {
+    private final Optional<Refusal> refusal;
+    private final Report report;
+    private final List<FileRemark> remarks;
+    private final List<GrayName> leftOut;
+
+    /** Reason why nothing was stored: the target, the file or the selection. */
+    public enum Refusal {
+        NAMESPACE_UNKNOWN(
+                ResultCode.NAMESPACE_NOT_FOUND, 100_001, "the target namespace does not exist"),
+        NO_FILE(ResultCode.IMPORT_EMPTY, 100_005, "the request has no file"),
+        NO_ZIP(ResultCode.IMPORT_EMPTY, 100_005, "the file is no zip"),
+        EMPTY(ResultCode.IMPORT_EMPTY, 100_005, "no configuration was found"),
+        NOTHING_SELECTED(ResultCode.NOTHING_SELECTED, 100_006, "no configuration is selected");
+
+        private final ResultCode code;
+        private final int codeV1;
+        private final String message;
+
+        Refusal(ResultCode code, int codeV1, String message) {
+            this.code = code;
+            this.codeV1 = codeV1;
+            this.message = message;
+        }
+    }
+
+    private TransferOutcome(
+            Optional<Refusal> refusal,
+            Report report,
+            List<FileRemark> remarks,
+            List<GrayName> leftOut) {
+        this.refusal = refusal;
+        this.report = report;
+        this.remarks = remarks;
+        this.leftOut = leftOut;
+    }
+
+    static TransferOutcome of(Report report, List<FileRemark> remarks, List<GrayName> leftOut) {
+        return new TransferOutcome(Optional.empty(), report, remarks, leftOut);
+    }
+
+    static TransferOutcome refused(Refusal refusal) {
+        return new TransferOutcome(Optional.of(refusal), Report.EMPTY, List.of(), List.of());
+    }
+
+    /** Returns the outcome of a zip or selection without configurations. */
+    static TransferOutcome empty(List<FileRemark> remarks) {
+        return new TransferOutcome(Optional.of(Refusal.EMPTY), Report.EMPTY, remarks, List.of());
+    }
+
+    public Optional<Refusal> refusal() {
+        return refusal;
+    }
+
+    /** Returns {@code success} if all was stored, and otherwise how much was. */
+    public String message(String success) {
+        int others =
+                report.failed().size()
+                        + report.skipped().size()
+                        + remarks(Kind.UNRECOGNIZED).size();
+        return others == 0
+                ? success
+                : report.stored()
+                        + " stored, "
+                        + others
+                        + " not stored; data names each with its reason";
+    }
+
+    /**
+     * Returns the answer of the API v3. A refusal has status 200 too. Source: golden
+     * 52-admin-config-v3/import-*, clone-*.
+     */
+    public HttpResponse response() {
+        ResultCode code = refusal.map(one -> one.code).orElse(ResultCode.SUCCESS);
+        String message = refusal.isPresent() ? code.message() : message(code.message());
+        return Results.of(200, code, message, json -> json.object("data", this::writeMembers));
+    }
+
+    /** Returns the answer of the API v1, with a code that consoles have a text for. */
+    HttpResponse responseV1(String success) {
+        int code = refusal.map(one -> one.codeV1).orElse(200);
+        String message = refusal.map(one -> one.message).orElseGet(() -> message(success));
+        return ConfigResponses.result(
+                200, code, message, json -> json.object("data", this::writeMembers));
+    }
+
+    /** Writes the data of an answer. Lists without elements are left out. */
+    public void writeMembers(JsonWriter json) {
+        if (refusal.equals(Optional.of(Refusal.NO_FILE))) {
+            return;
+        }
+        json.number("succCount", report.stored());
+        if (refusal.isEmpty()) {
+            json.number("skipCount", report.skipped().size());
+        }
+        writeNotStored(json, "failData", report.failed());
+        writeNotStored(json, "skipData", report.skipped());
+        List<FileRemark> unrecognized = remarks(Kind.UNRECOGNIZED);
+        if (!unrecognized.isEmpty()) {
+            json.number("unrecognizedCount", unrecognized.size());
+        }
+        writeRemarks(json, "unrecognizedData", unrecognized);
+        writeRemarks(json, "ignoredData", remarks(Kind.IGNORED));
+        writeRemarks(json, "convertedData", remarks(Kind.CONVERTED));
+        if (!leftOut.isEmpty()) {
+            json.objects(
+                    "grayData",
+                    leftOut,
+                    (item, gray) ->
+                            item.text("dataId", gray.dataId())
+                                    .text("group", gray.group())
+                                    .text(
+                                            "reason",
+                                            "its gray release " + gray.name() + " was left out"));
+        }
+    }
+
+    private List<FileRemark> remarks(Kind kind) {
+        return remarks.stream().filter(remark -> remark.kind() == kind).toList();
+    }
+
+    private static void writeNotStored(JsonWriter json, String member, List<NotStored> all) {
+        if (!all.isEmpty()) {
+            json.objects(
+                    member,
+                    all,
+                    (item, one) ->
+                            item.text("dataId", one.dataId())
+                                    .text("group", one.group())
+                                    .text("reason", one.reason()));
+        }
+    }
+
+    private static void writeRemarks(JsonWriter json, String member, List<FileRemark> all) {
+        if (!all.isEmpty()) {
+            json.objects(
+                    member,
+                    all,
+                    (item, one) -> item.text("itemName", one.name()).text("reason", one.reason()));
+        }
+    }
+}

@@ -1,0 +1,262 @@
+package dev.pharos.server.api.transfer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.text.TextEncoding;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32;
+import java.util.zip.DataFormatException;
+import java.util.zip.Inflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+
+/**
+ * Reads a zip file in memory by its central directory. {@code ZipInputStream} does not tell which
+ * names have an unknown encoding, takes a file that is cut off for a shorter one, and knows sizes
+ * only after unpacking; {@code ZipFile} needs a file on disk.
+ *
+ * <p>Source: APPNOTE.TXT of PKWARE, sections 4.3 and 4.5.
+ */
+final class ZipReader {
+    private static final int END = 0x06054b50;
+    private static final int END_LENGTH = 22;
+    private static final int COUNT_IN_ZIP64 = 0xFFFF;
+    private static final int ZIP64_LOCATOR_LENGTH = 20;
+    private static final int HEADER = 0x02014b50;
+    private static final int HEADER_LENGTH = 46;
+    private static final int LOCAL_HEADER_LENGTH = 30;
+    private static final long IN_ZIP64 = 0xFFFF_FFFFL;
+    private static final int ZIP64_FIELD = 1;
+    private static final int UNICODE_NAME_FIELD = 0x7075;
+    private static final int ENCRYPTED_FLAG = 1;
+    private static final int UTF8_FLAG = 1 << 11;
+
+    private final ByteBuffer zip;
+    private final List<Integer> headers = new ArrayList<>();
+
+    /** A file in the zip; its name has slashes, also if it was written with backslashes. */
+    record PackedFile(String name, int header) {}
+
+    /**
+     * Reads the directory.
+     *
+     * <p>Fails: {@code Invalid} if it is damaged; {@code TooLarge} past one of the limits.
+     */
+    ZipReader(byte[] bytes, int filesMax, int unpackedMaxBytes) {
+        zip = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+        long unpacked = 0;
+        try {
+            int end = end();
+            int at = directory(end);
+            for (; zip.getInt(at) == HEADER; at += length(at)) {
+                headers.add(at);
+                unpacked = Math.addExact(unpacked, extent(at).size());
+            }
+            int count = u16(end + 10);
+            if (count != COUNT_IN_ZIP64 && count != (headers.size() & 0xFFFF)) {
+                throw damaged();
+            }
+        } catch (IndexOutOfBoundsException | ArithmeticException _) {
+            throw damaged();
+        }
+        if (headers.size() > filesMax) {
+            throw new FaultException(
+                    new Fault.TooLarge("files in the archive", headers.size(), filesMax));
+        }
+        if (unpacked > unpackedMaxBytes) {
+            throw new FaultException(
+                    new Fault.TooLarge("unpacked file in bytes", unpacked, unpackedMaxBytes));
+        }
+    }
+
+    /** Returns whether the bytes begin like a zip file. */
+    static boolean isZip(byte[] bytes) {
+        return bytes.length > 1 && bytes[0] == 'P' && bytes[1] == 'K';
+    }
+
+    /** Returns the number of files and folders. */
+    int entryCount() {
+        return headers.size();
+    }
+
+    /** Returns the files, without folders. */
+    List<PackedFile> files() {
+        Charset codePage = codePage();
+        List<PackedFile> files = new ArrayList<>();
+        for (int header : headers) {
+            String name =
+                    unicodeName(header)
+                            .orElseGet(() -> new String(rawName(header), codePage))
+                            .replace('\\', '/')
+                            .replaceFirst("^(\\.?/)++", "");
+            if (!name.isEmpty() && !name.endsWith("/")) {
+                files.add(new PackedFile(name, header));
+            }
+        }
+        return files;
+    }
+
+    /** Returns the content of a file. Fails: with the reason, in words for people. */
+    byte[] unpack(PackedFile file, long maxBytes) throws ZipException {
+        int header = file.header();
+        int method = u16(header + 10);
+        if ((u16(header + 8) & ENCRYPTED_FLAG) != 0) {
+            throw new ZipException("it is protected by a password; zip it without one");
+        }
+        if (method != ZipEntry.STORED && method != ZipEntry.DEFLATED) {
+            throw new ZipException("it is packed by method " + method + "; zip it with Deflate");
+        }
+        Extent extent = extent(header);
+        if (extent.size() > maxBytes) {
+            throw new ZipException(
+                    new Fault.TooLarge("its size in bytes", extent.size(), maxBytes).message());
+        }
+        byte[] content = new byte[(int) extent.size()];
+        try (Inflater inflater = new Inflater(true)) {
+            int local = Math.toIntExact(extent.offset());
+            int start = local + LOCAL_HEADER_LENGTH + u16(local + 26) + u16(local + 28);
+            ByteBuffer packed = zip.slice(start, Math.toIntExact(extent.packedSize()));
+            if (method == ZipEntry.STORED) {
+                packed.get(0, content);
+            } else {
+                // Bounds the work for files whose packed bytes overlap, or unpack to nothing.
+                inflater.setInput(
+                        packed.limit((int) Math.min(packed.limit(), 2L * content.length + 512)));
+                inflater.inflate(content);
+            }
+        } catch (IndexOutOfBoundsException | ArithmeticException | DataFormatException _) {
+            throw new ZipException("it is damaged");
+        }
+        CRC32 checksum = new CRC32();
+        checksum.update(content);
+        if (checksum.getValue() != u32(header + 16)) {
+            throw new ZipException("it is damaged");
+        }
+        return content;
+    }
+
+    private int end() {
+        int end = zip.limit() - END_LENGTH;
+        while (zip.getInt(end) != END) {
+            end--;
+        }
+        return end;
+    }
+
+    private int directory(int end) {
+        long start = u32(end + 16);
+        if (start == IN_ZIP64) {
+            int zip64End = Math.toIntExact(zip.getLong(end - ZIP64_LOCATOR_LENGTH + 8));
+            start = zip.getLong(zip64End + 48);
+        }
+        return Math.toIntExact(start);
+    }
+
+    private int length(int header) {
+        return HEADER_LENGTH + u16(header + 28) + u16(header + 30) + u16(header + 32);
+    }
+
+    /** Unit: bytes. */
+    private record Extent(long size, long packedSize, long offset) {}
+
+    private Extent extent(int header) {
+        long[] values = {u32(header + 24), u32(header + 20), u32(header + 42)};
+        int next = 0;
+        for (int i = 0; i < values.length; i++) {
+            if (values[i] == IN_ZIP64) {
+                values[i] =
+                        field(header, ZIP64_FIELD).orElseThrow(ZipReader::damaged).getLong(next);
+                next += Long.BYTES;
+            }
+            if (values[i] < 0) {
+                throw damaged();
+            }
+        }
+        return new Extent(values[0], values[1], values[2]);
+    }
+
+    private Optional<ByteBuffer> field(int header, int id) {
+        int at = header + HEADER_LENGTH + u16(header + 28);
+        int end = at + u16(header + 30);
+        for (; at + 4 <= end && at + 4 + u16(at + 2) <= end; at += 4 + u16(at + 2)) {
+            if (u16(at) == id) {
+                return Optional.of(zip.slice(at + 4, u16(at + 2)).order(ByteOrder.LITTLE_ENDIAN));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private byte[] rawName(int header) {
+        byte[] name = new byte[u16(header + 28)];
+        zip.get(header + HEADER_LENGTH, name);
+        return name;
+    }
+
+    /** Returns the name if the zip says that it is in UTF-8, or has it a second time in UTF-8. */
+    private Optional<String> unicodeName(int header) {
+        if ((u16(header + 8) & UTF8_FLAG) != 0) {
+            return Optional.of(new String(rawName(header), UTF_8));
+        }
+        int start = 1 + Integer.BYTES; // behind a version and a checksum
+        return field(header, UNICODE_NAME_FIELD)
+                .filter(field -> field.limit() > start)
+                .map(field -> UTF_8.decode(field.position(start)).toString());
+    }
+
+    /**
+     * Returns the encoding of the other names: macOS and Linux write UTF-8, Windows the code page
+     * of its language.
+     */
+    private Charset codePage() {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        for (int header : headers) {
+            if (unicodeName(header).isEmpty()) {
+                all.writeBytes(rawName(header));
+                all.write('\n');
+            }
+        }
+        byte[] names = all.toByteArray();
+        Charset gbk = Charset.forName("GBK");
+        String utf8 = new String(names, UTF_8);
+        if (Arrays.equals(utf8.getBytes(UTF_8), names)) {
+            // Short words in GBK can be valid UTF-8, but then for signs that no name has.
+            boolean isName = utf8.chars().allMatch(ZipReader::isUsualInNames);
+            return isName || !isChinese(names, gbk) ? UTF_8 : gbk;
+        }
+        return isChinese(names, gbk) ? gbk : Charset.forName("IBM850");
+    }
+
+    /** Leaves out the rare Latin and Greek letters, and the signs, of two bytes in UTF-8. */
+    private static boolean isUsualInNames(int c) {
+        boolean isAccent = c >= 0x300 && c < 0x330;
+        boolean isGreekOrCyrillic = (c >= 0x386 && c < 0x3CF) || (c >= 0x400 && c < 0x460);
+        return c < 0x180 || c >= 0x590 || isAccent || isGreekOrCyrillic;
+    }
+
+    private static boolean isChinese(byte[] names, Charset gbk) {
+        return Arrays.equals(new String(names, gbk).getBytes(gbk), names)
+                && TextEncoding.legacy(names).equals(gbk);
+    }
+
+    private int u16(int at) {
+        return Short.toUnsignedInt(zip.getShort(at));
+    }
+
+    private long u32(int at) {
+        return Integer.toUnsignedLong(zip.getInt(at));
+    }
+
+    private static FaultException damaged() {
+        return new FaultException(
+                new Fault.Invalid("file", "damaged or cut off", "a whole zip file"));
+    }
+}

@@ -1,0 +1,69 @@
+package dev.pharos.server.api.udp;
+
+import dev.pharos.server.api.json.JsonWriter;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Counts pushes of services over UDP and gRPC, and numbers the UDP packets.
+ *
+ * <p>Limit: numbers stay below 2^53, since some clients read them as floating point. Thread: any.
+ */
+public final class PushStatistics {
+    private static final long NUMBERS_PER_MILLI = 1000;
+
+    private final AtomicLong number;
+    private final AtomicLong total = new AtomicLong();
+    private final AtomicLong succeed = new AtomicLong();
+    private final AtomicLong costMillis = new AtomicLong();
+    private final AtomicLong costMaxMillis = new AtomicLong(-1);
+
+    /** Numbers continue from the current time, so that a restarted server does not repeat them. */
+    PushStatistics(long nowMillis) {
+        this.number = new AtomicLong(nowMillis * NUMBERS_PER_MILLI);
+    }
+
+    /** Counts a push that is sent now. */
+    public void sent() {
+        total.incrementAndGet();
+    }
+
+    /** Counts a packet that is sent now, and returns its number. */
+    long begin() {
+        sent();
+        return number.incrementAndGet();
+    }
+
+    /** Counts an acknowledged push. */
+    public void arrived(long tookMillis) {
+        succeed.incrementAndGet();
+        costMillis.addAndGet(tookMillis);
+        costMaxMillis.accumulateAndGet(tookMillis, Math::max);
+    }
+
+    /** Sets all counters to zero. */
+    public void reset() {
+        total.set(0);
+        succeed.set(0);
+        costMillis.set(0);
+        costMaxMillis.set(-1);
+    }
+
+    /** Writes the counters as in {@code push/state}; on a reset, their values from before it. */
+    public void members(JsonWriter json, boolean isDetailed, boolean isReset) {
+        long all = total.get();
+        long arrived = succeed.get();
+        json.number("succeed", arrived)
+                .number("total", all)
+                .number("ratio", all == 0 ? 0f : (float) arrived / all);
+        if (isDetailed) {
+            json.object(
+                    "detail",
+                    detail ->
+                            detail.number(
+                                            "avgPushCost",
+                                            arrived == 0 ? -1 : costMillis.get() / arrived)
+                                    .number("maxPushCost", costMaxMillis.get()));
+        }
+        json.flag("reset", isReset);
+    }
+}

@@ -1,0 +1,146 @@
+package dev.pharos.server.api.udp;
+
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.server.api.json.InvalidJsonException;
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.net.UdpSender;
+import dev.pharos.server.service.naming.SubscriptionService;
+import dev.pharos.server.spi.AllowedNetworks;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.ServiceList;
+import dev.pharos.server.spi.Subscriber;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+
+/**
+ * Subscriptions of 1.x clients that are pushed to over UDP. Each query with a UDP port creates a
+ * subscription or renews it; it expires when the client no longer queries.
+ *
+ * <p>Limit: {@value #SUBSCRIPTIONS_MAX}; further clients have to poll. Thread: any; never blocks.
+ */
+public final class UdpSubscriptions {
+    private static final int SUBSCRIPTIONS_MAX = 100_000;
+    private static final Duration SWEEP = Duration.ofSeconds(5);
+    private static final List<String> PUSHABLE =
+            List.of(
+                    "Nacos-Java-Client",
+                    "Nacos-DNS",
+                    "Nacos-C-Client",
+                    "vip-client4cpp",
+                    "nacos-go-sdk",
+                    "Nacos-Go-Client",
+                    "Nacos-CSharp-Client");
+
+    private record Key(ServiceName service, String clusters, Subscriber subscriber) {}
+
+    private final NodeRuntime runtime;
+    private final SubscriptionService subscriptions;
+    private final UdpSender sender;
+    private final AllowedNetworks allowed;
+    private final Executor loop;
+    private final PushStatistics statistics;
+    private final Map<Key, UdpSubscriber> subscribers = new ConcurrentHashMap<>();
+
+    public UdpSubscriptions(
+            NodeRuntime runtime,
+            SubscriptionService subscriptions,
+            UdpSender sender,
+            AllowedNetworks allowed) {
+        this.runtime = runtime;
+        this.allowed = allowed;
+        this.subscriptions = subscriptions;
+        this.sender = sender;
+        this.loop = runtime.loop("udp");
+        this.statistics = new PushStatistics(runtime.millis());
+    }
+
+    /** Starts to remove expired subscriptions. */
+    public void start() {
+        runtime.after(SWEEP, loop, this::sweep);
+    }
+
+    /** Parses an acknowledgement; its number is text from some clients, a number from others. */
+    public static OptionalLong acknowledged(byte[] datagram) {
+        try {
+            JsonObject json = Json.parse(datagram);
+            return json.text("type", "").equals("push-ack")
+                    ? OptionalLong.of(json.number("lastRefTime", 0))
+                    : OptionalLong.empty();
+        } catch (InvalidJsonException _) {
+            return OptionalLong.empty();
+        }
+    }
+
+    /** Returns the number of subscriptions. */
+    public int subscriptions() {
+        return subscribers.size();
+    }
+
+    public PushStatistics statistics() {
+        return statistics;
+    }
+
+    /**
+     * Creates a subscription, and returns the service as it is after that. Empty when an existing
+     * subscription was renewed, or when the client cannot be pushed to and has to poll.
+     */
+    public Optional<ServiceList> subscribe(
+            Caller caller, ServiceName service, String clusters, InetSocketAddress receiver) {
+        if (PUSHABLE.stream().noneMatch(caller.agent()::startsWith)
+                || !allowed.contains(receiver.getAddress())) {
+            return Optional.empty();
+        }
+        String ip = receiver.getAddress().getHostAddress();
+        String id = ip + ":" + receiver.getPort();
+        Key key =
+                new Key(
+                        service,
+                        clusters,
+                        new Subscriber(id, ip, receiver.getPort(), caller.agent(), caller.app()));
+        UdpSubscriber known = subscribers.get(key);
+        if (known != null && known.renew()) {
+            return Optional.empty();
+        }
+        if (subscribers.size() >= SUBSCRIPTIONS_MAX) {
+            return Optional.empty();
+        }
+        UdpSubscriber fresh =
+                new UdpSubscriber(
+                        runtime, subscriptions, sender, statistics, key.subscriber(), receiver);
+        ServiceList list;
+        try {
+            list = subscriptions.subscribe(caller, service, clusters, fresh);
+        } catch (FaultException _) {
+            return Optional.empty(); // the client can still read, even if it cannot subscribe
+        }
+        fresh.recordAnswer(list.view().value());
+        UdpSubscriber before = subscribers.put(key, fresh);
+        if (before != null) {
+            subscriptions.removeChannel(before);
+        }
+        return Optional.of(list);
+    }
+
+    private void sweep() {
+        subscribers
+                .values()
+                .removeIf(
+                        one -> {
+                            boolean over = one.isExpired();
+                            if (over) {
+                                subscriptions.removeChannel(one);
+                            }
+                            return over;
+                        });
+        runtime.after(SWEEP, loop, this::sweep);
+    }
+}

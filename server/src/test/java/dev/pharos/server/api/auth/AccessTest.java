@@ -1,0 +1,132 @@
+package dev.pharos.server.api.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.server.api.endpoint.Access;
+import dev.pharos.server.api.endpoint.Operation;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Calls every HTTP endpoint of a node without a login, and with one that has no rights. */
+final class AccessTest {
+    /** Values for all parameters that endpoints require before they do anything. */
+    private static final String PARAMETERS =
+            "serviceName=G@@s&dom=G@@s&groupName=G&ip=10.0.0.1&port=80&dataId=d&group=G&content=c"
+                    + "&clusterName=DEFAULT&namespaceId=dev&tenant=dev&nid=1&id=1&ids=1"
+                    + "&customNamespaceId=dev&namespace=dev&namespaceName=dev"
+                    + "&namespaceShowName=dev&entry=pushEnabled&value=true&metadata=%7B%7D"
+                    + "&enabled=true&weight=1&config_detail=x&protectThreshold=0"
+                    + "&healthy=true&quota=1&search=accurate&role=r&resource=*&action=r"
+                    + "&username=nacos&newPassword=x&password=x&pageNo=1&pageSize=9"
+                    + "&checkPort=80&useInstancePort4Check=true&healthChecker=%7B%7D"
+                    + "&withInstances=false&key=G%40%40s&logName=naming-server&logLevel=info"
+                    + "&Listening-Configs=d%02G%02x%02dev%01&beat=%7B%22serviceName%22%3A%22G@@s"
+                    + "%22%2C%22ip%22%3A%2210.0.0.1%22%2C%22port%22%3A80%7D&policy=SKIP"
+                    + "&connectionId=c&count=1&clientId=c&targetNamespaceId=dev&srcUser=u"
+                    + "&mcpName=m"
+                    + "&serverSpecification=%7B%22name%22%3A%22m%22%2C%22version%22%3A1%7D";
+
+    /** Lists of names, settings that clients obey, and calls that select nothing. */
+    private static final List<String> FOR_EVERY_USER =
+            List.of(
+                    "PUT /v1/auth/password", // the own one
+                    "PUT /v1/auth/users/password",
+                    "GET /v1/console/namespaces",
+                    "GET /v1/ns/service/selector/types",
+                    "GET /v1/ns/health/checkers",
+                    "GET /v1/ns/operator/switches",
+                    "GET /v1/ns/ops/switches",
+                    "GET /v1/ns/api/allDomNames",
+                    "GET /v1/cs/capacity",
+                    "GET /v2/ns/operator/switches",
+                    "GET /v2/ns/ops/switches",
+                    "GET /v2/console/namespace/list",
+                    "GET /v2/console/namespace",
+                    "GET /v3/admin/ns/service/selector/types",
+                    "GET /v3/admin/ns/health/checkers",
+                    "GET /v3/admin/cs/config/export",
+                    "POST /v3/admin/cs/config/import",
+                    "POST /v3/admin/cs/config/clone",
+                    "DELETE /v3/admin/cs/config/batch",
+                    "GET /v3/admin/cs/capacity",
+                    "GET /v3/client/ai/capabilities",
+                    "GET /v3/console/core/namespace/list",
+                    "GET /v3/console/core/namespace",
+                    "GET /v3/console/core/namespace/exist",
+                    "GET /v3/console/ns/service/selector/types",
+                    "GET /v3/console/ops/events",
+                    "GET /v3/console/ops/overview",
+                    "GET /v3/console/ops/cluster",
+                    "POST /v3/console/ops/config/import",
+                    "GET /v3/console/ops/config/version",
+                    "GET /v3/console/ops/service/troubled",
+                    "GET /v3/console/ops/rights",
+                    "GET /v3/console/cs/config/export2",
+                    "POST /v3/console/cs/config/import",
+                    "POST /v3/console/cs/config/clone",
+                    "DELETE /v3/console/cs/config/batchDelete");
+
+    private final RunningNode node;
+
+    AccessTest() throws Exception {
+        node = new RunningNode(Settings.standard().with(SettingKeys.AUTH_CLIENTS, true));
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @Test
+    void refusesCallsWithoutALogin() throws Exception {
+        List<String> open = new ArrayList<>();
+        for (Operation operation : guarded()) {
+            if (call(operation) != 403) {
+                open.add(operation.method() + " " + operation.path());
+            }
+        }
+        assertThat(open).isEmpty();
+    }
+
+    /** A user without rights gets nothing but what is for every user. */
+    @Test
+    void refusesUsersWithoutRights() throws Exception {
+        String admin = node.admin();
+        String user = node.user(admin, "ann", "elsewhere:*:*", "rw");
+        List<String> open = new ArrayList<>();
+        List<String> messages = new ArrayList<>();
+        for (Operation operation : guarded()) {
+            int status = call(operation, "accessToken", user);
+            if (status != 403) {
+                open.add(operation.method() + " " + operation.path());
+            }
+            if (status == 400) {
+                messages.add(
+                        node.ask(operation.method(), path(operation), "", "accessToken", user)
+                                .body());
+            }
+        }
+        assertThat(open)
+                .as(() -> String.join("\n", messages))
+                .containsExactlyInAnyOrderElementsOf(FOR_EVERY_USER);
+    }
+
+    private List<Operation> guarded() {
+        return node.assembly().operations().stream()
+                .filter(one -> one.access() != Access.ANYONE)
+                .toList();
+    }
+
+    private int call(Operation operation, String... headers) throws Exception {
+        return node.status(operation.method(), path(operation), headers);
+    }
+
+    private static String path(Operation operation) {
+        String path = operation.path().replace("*", "G%40%40s");
+        return path + "?" + PARAMETERS;
+    }
+}

@@ -1,0 +1,116 @@
+package dev.pharos.server.api.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.bootstrap.InMemoryStorage;
+import dev.pharos.server.bootstrap.LocalNode;
+import dev.pharos.server.bootstrap.NodeAssembly;
+import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.settings.Settings;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the console API on a whole node in memory, over HTTP. */
+final class ConsoleV1Test {
+    private static final String CONFIG = "/v1/cs/configs?dataId=a&group=g&tenant=dev";
+    private static final String INSTANCE =
+            "/v1/ns/instance?serviceName=s&ip=10.0.0.1&port=80&namespaceId=dev&ephemeral=false";
+
+    private final SystemRuntime runtime = new SystemRuntime((_, _) -> {});
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final NodeAssembly node;
+
+    ConsoleV1Test() throws Exception {
+        node = LocalNode.start(runtime, Settings.standard(), InMemoryStorage.components());
+    }
+
+    @AfterEach
+    void stop() {
+        http.close();
+        node.close();
+        runtime.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/v1/auth/login", "/v1/auth/users/login"})
+    void acceptsEveryLogin(String path) throws Exception {
+        String expected = "username=app&password=50%25";
+        for (HttpResponse<String> response :
+                List.of(ask("POST", path + "?" + expected, ""), ask("POST", path, expected))) {
+            assertThat(response.statusCode()).isEqualTo(200);
+            assertThat(response.headers().firstValue("Authorization"))
+                    .contains("Bearer AUTH_DISABLED");
+            assertThat(response.body())
+                    .isEqualTo(
+                            "{\"accessToken\":\"AUTH_DISABLED\",\"tokenTtl\":18000,"
+                                    + "\"globalAdmin\":true,\"username\":\"app\"}");
+        }
+        assertThat(ask("GET", path + "?" + expected, "").statusCode()).isEqualTo(405);
+    }
+
+    @Test
+    void keepsARemovedNamespaceInTheListUntilItIsEmpty() throws Exception {
+        create("development");
+        ask("POST", CONFIG + "&content=x", "");
+        assertThat(ask("POST", INSTANCE, "").body()).isEqualTo("ok");
+
+        assertThat(remove()).isEqualTo("true");
+        assertThat(names()).containsExactly("public", "development");
+        assertThat(ask("GET", CONFIG, "").body()).isEqualTo("x");
+
+        ask("DELETE", CONFIG, "");
+        assertThat(names()).containsExactly("public", "development");
+        ask("DELETE", INSTANCE, "");
+        ask("DELETE", "/v1/ns/service?serviceName=s&namespaceId=dev", "");
+        await().untilAsserted(() -> assertThat(names()).containsExactly("public"));
+    }
+
+    @Test
+    void keepsANamespaceThatIsCreatedAgainBeforeItIsEmpty() throws Exception {
+        create("development");
+        ask("POST", CONFIG + "&content=x", "");
+        remove();
+        create("again");
+        ask("DELETE", CONFIG, "");
+
+        assertThat(names()).containsExactly("public", "again");
+        assertThat(remove()).isEqualTo("true");
+        assertThat(names()).containsExactly("public");
+    }
+
+    private void create(String name) throws Exception {
+        String form = "customNamespaceId=dev&namespaceName=" + name;
+        assertThat(ask("POST", "/v1/console/namespaces", form).body()).isEqualTo("true");
+    }
+
+    private String remove() throws Exception {
+        return ask("DELETE", "/v1/console/namespaces?namespaceId=dev", "").body();
+    }
+
+    private List<String> names() throws Exception {
+        return Json.parse(ask("GET", "/v1/console/namespaces", "").body()).objects("data").stream()
+                .map(one -> one.text("namespaceShowName", ""))
+                .toList();
+    }
+
+    private HttpResponse<String> ask(String method, String path, String form)
+            throws IOException, InterruptedException {
+        URI uri = URI.create("http://127.0.0.1:" + node.httpPort() + "/nacos" + path);
+        HttpRequest request =
+                HttpRequest.newBuilder(uri)
+                        .header("Content-Type", "application/x-www-form-urlencoded")
+                        .method(method, HttpRequest.BodyPublishers.ofString(form))
+                        .build();
+        return http.send(request, HttpResponse.BodyHandlers.ofString());
+    }
+}
