@@ -4,7 +4,7 @@ import hooks from 'eslint-plugin-react-hooks';
 import ts from 'typescript-eslint';
 
 export default defineConfig(
-  { ignores: ['dist', 'target', 'screenshots'] },
+  { ignores: ['dist', 'target', 'screenshots', 'src/api/openapi.d.ts'] },
   js.configs.recommended,
   ts.configs.strictTypeChecked,
   hooks.configs.flat.recommended,

@@ -1,7 +1,8 @@
 import { call, callBare } from './http';
+import type { Form, Query, With } from './requests';
 import type { Page } from './types';
 
-const BASE = 'v3/auth';
+const BASE = '/v3/auth';
 
 export interface Login {
   accessToken: string;
@@ -14,7 +15,7 @@ export const logIn = (username: string, password: string): Promise<Login> =>
   callBare('POST', `${BASE}/user/login`, { form: { username, password } });
 
 export const changeOwnPassword = (oldPassword: string, newPassword: string): Promise<string> =>
-  call('PUT', 'v1/auth/password', { form: { oldPassword, newPassword } });
+  call('PUT', '/v1/auth/password', { form: { oldPassword, newPassword } });
 
 export const createAdmin = (password: string): Promise<{ username: string; password: string }> =>
   call('POST', `${BASE}/user/admin`, { form: { password } });
@@ -26,18 +27,11 @@ export interface Rights {
   permissions: Permission[];
 }
 
-export interface Permission {
-  role: string;
-  resource: string;
-  action: string;
-}
+export type Permission = Form<'POST', '/v3/auth/permission'>;
 
-export interface RoleBinding {
-  role: string;
-  username: string;
-}
+export type RoleBinding = Form<'POST', '/v3/auth/role'>;
 
-export const readRights = (): Promise<Rights> => call('GET', 'v3/console/ops/rights');
+export const readRights = (): Promise<Rights> => call('GET', '/v3/console/ops/rights');
 
 export interface AuditEntry {
   number: string;
@@ -47,30 +41,17 @@ export interface AuditEntry {
   change: string;
 }
 
-export interface AuditFilter {
-  user: string;
-  text: string;
-  /** `configs`, `others`, or empty for all. */
-  subject: string;
-  pageNo: number;
-  pageSize: number;
-}
+export type AuditFilter = With<Query<'GET', '/v3/console/ops/audit'>, 'pageNo' | 'pageSize'>;
 
 export const listAudit = (filter: AuditFilter): Promise<Page<AuditEntry>> =>
-  call('GET', 'v3/console/ops/audit', { query: { ...filter } });
+  call('GET', '/v3/console/ops/audit', { query: filter });
 
 /** Has every right, and cannot be given away. */
 export const ADMIN_ROLE = 'ROLE_ADMIN';
 
-interface Search {
-  pageNo: number;
-  pageSize: number;
-  search: 'blur';
-}
-
 export const listUsers = (
-  query: Search & { username: string },
-): Promise<Page<{ username: string }>> => call('GET', `${BASE}/user/list`, { query: { ...query } });
+  query: Query<'GET', '/v3/auth/user/list'>,
+): Promise<Page<{ username: string }>> => call('GET', `${BASE}/user/list`, { query });
 
 export const createUser = (username: string, password: string): Promise<string> =>
   call('POST', `${BASE}/user`, { form: { username, password } });
@@ -81,9 +62,8 @@ export const changePassword = (username: string, newPassword: string): Promise<s
 export const removeUser = (username: string): Promise<string> =>
   call('DELETE', `${BASE}/user`, { query: { username } });
 
-export const listRoles = (
-  query: Search & { username: string; role: string },
-): Promise<Page<RoleBinding>> => call('GET', `${BASE}/role/list`, { query: { ...query } });
+export const listRoles = (query: Query<'GET', '/v3/auth/role/list'>): Promise<Page<RoleBinding>> =>
+  call('GET', `${BASE}/role/list`, { query });
 
 export const addRole = ({ role, username }: RoleBinding): Promise<string> =>
   call('POST', `${BASE}/role`, { form: { role, username } });
@@ -91,11 +71,12 @@ export const addRole = ({ role, username }: RoleBinding): Promise<string> =>
 export const removeRole = ({ role, username }: RoleBinding): Promise<string> =>
   call('DELETE', `${BASE}/role`, { query: { role, username } });
 
-export const listPermissions = (query: Search & { role: string }): Promise<Page<Permission>> =>
-  call('GET', `${BASE}/permission/list`, { query: { ...query } });
+export const listPermissions = (
+  query: Query<'GET', '/v3/auth/permission/list'>,
+): Promise<Page<Permission>> => call('GET', `${BASE}/permission/list`, { query });
 
 export const addPermission = (permission: Permission): Promise<string> =>
-  call('POST', `${BASE}/permission`, { form: { ...permission } });
+  call('POST', `${BASE}/permission`, { form: permission });
 
 export const removePermission = (permission: Permission): Promise<string> =>
-  call('DELETE', `${BASE}/permission`, { query: { ...permission } });
+  call('DELETE', `${BASE}/permission`, { query: permission });

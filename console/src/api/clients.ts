@@ -1,4 +1,5 @@
 import { call } from './http';
+import type { Query } from './requests';
 import type { Page } from './types';
 
 /** Program at an address. `app` is empty if it does not say its name; versions are joined by commas. */
@@ -24,12 +25,7 @@ export interface ClientConfig {
   md5: string;
 }
 
-export interface ClientFilter {
-  /** Part of the address or of the name of the application. */
-  search: string;
-  pageNo: number;
-  pageSize: number;
-}
+export type ClientFilter = Query<'GET', '/v3/console/ops/clients'>;
 
 export const listClients = (filter: ClientFilter): Promise<Page<Client>> =>
-  call('GET', 'v3/console/ops/clients', { query: { ...filter } });
+  call('GET', '/v3/console/ops/clients', { query: filter });

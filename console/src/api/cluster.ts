@@ -1,18 +1,16 @@
 import { call, callBare } from './http';
+import type { Form } from './requests';
 import type { ClusterStatus, Namespace, ServerState } from './types';
 
-export const readState = (): Promise<ServerState> => callBare('GET', 'v3/console/server/state');
+export const readState = (): Promise<ServerState> => callBare('GET', '/v3/console/server/state');
 
-export const readCluster = (): Promise<ClusterStatus> => call('GET', 'v3/console/ops/cluster');
+export const readCluster = (): Promise<ClusterStatus> => call('GET', '/v3/console/ops/cluster');
 
-const NAMESPACE = 'v3/console/core/namespace';
+const NAMESPACE = '/v3/console/core/namespace';
 
 export const listNamespaces = (): Promise<Namespace[]> => call('GET', `${NAMESPACE}/list`);
 
-export interface NamespaceText {
-  namespaceName: string;
-  namespaceDesc: string;
-}
+export type NamespaceText = Omit<Form<'PUT', typeof NAMESPACE>, 'namespaceId'>;
 
 /** An empty id makes the server choose one. */
 export const createNamespace = (customNamespaceId: string, text: NamespaceText): Promise<boolean> =>

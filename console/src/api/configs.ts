@@ -1,5 +1,6 @@
 import { readEvents } from './events';
-import { ApiError, call, send, unwrap, type Parameters } from './http';
+import { ApiError, call, send, unwrap } from './http';
+import type { Headers, Query, With } from './requests';
 import type {
   ConfigDetail,
   ConfigFields,
@@ -15,38 +16,32 @@ import type {
   Version,
 } from './types';
 
-const BASE = 'v3/console/cs';
-const OPS = 'v3/console/ops/config';
+const BASE = '/v3/console/cs';
+const OPS = '/v3/console/ops/config';
 
 /** Sending or receiving an archive takes its time. */
 const ARCHIVE_SILENCE_MILLIS = 300_000;
 
 /** Parts of texts, in upper or lower case; with a `*`, a pattern for the whole text. */
-export interface ConfigFilter {
-  namespaceId: string;
-  dataId?: string;
-  groupName?: string;
-  appName?: string;
-  configTags?: string;
-  type?: string;
-  content?: string;
-  grayOnly?: boolean;
-  pageNo: number;
-  pageSize: number;
-}
+export type ConfigFilter = With<
+  Query<'GET', '/v3/console/ops/config/list'>,
+  'namespaceId' | 'pageNo' | 'pageSize'
+>;
+
+export type ImportPolicy = NonNullable<Query<'POST', '/v3/console/ops/config/import'>['policy']>;
 
 export const listConfigs = (
   filter: ConfigFilter,
   signal?: AbortSignal,
 ): Promise<Page<ConfigSummary>> =>
-  call('GET', `${OPS}/list`, { query: { ...filter }, ...(signal ? { signal } : {}) });
+  call('GET', `${OPS}/list`, { query: filter, ...(signal ? { signal } : {}) });
 
 export const listDeleted = (filter: ConfigFilter): Promise<Page<DeletedConfig>> =>
-  call('GET', `${OPS}/deleted`, { query: { ...filter } });
+  call('GET', `${OPS}/deleted`, { query: filter });
 
 /** Returns null when there is none. */
 export const readConfig = (key: ConfigKey): Promise<ConfigDetail | null> =>
-  call('GET', `${BASE}/config`, { query: { ...key } });
+  call('GET', `${BASE}/config`, { query: key });
 
 interface Origin {
   /** The md5 of the content to replace, or null for none: another one there makes it fail. */
@@ -61,7 +56,7 @@ export function publish(
   fields: Partial<ConfigFields>,
   { replaces, row }: Origin,
 ): Promise<boolean> {
-  const headers: Record<string, string> = {};
+  const headers: Headers<'PATCH', typeof OPS> = {};
   if (replaces === null) headers['If-None-Match'] = '*';
   else if (replaces !== undefined) headers['If-Match'] = replaces;
   return call('PATCH', OPS, { form: { ...key, ...fields, row }, headers });
@@ -79,17 +74,17 @@ export const publishGray = (
   });
 
 export const removeConfig = (key: ConfigKey): Promise<boolean> =>
-  call('DELETE', `${BASE}/config`, { query: { ...key } });
+  call('DELETE', `${BASE}/config`, { query: key });
 
 export const removeConfigs = (ids: string[]): Promise<boolean> =>
   call('DELETE', `${BASE}/config/batchDelete`, { query: { ids: ids.join(',') } });
 
 export const listGrayReleases = (key: ConfigKey): Promise<GrayRelease[]> =>
-  call('GET', `${OPS}/gray`, { query: { ...key } });
+  call('GET', `${OPS}/gray`, { query: key });
 
 export const endGrayRelease = (key: ConfigKey, release: GrayRelease): Promise<boolean> =>
   release.kind === 'address'
-    ? call('DELETE', `${BASE}/config/beta`, { query: { ...key } })
+    ? call('DELETE', `${BASE}/config/beta`, { query: key })
     : call('DELETE', `${BASE}/config`, { query: { ...key, tag: release.rule } });
 
 /** `grayCount` of all listeners receive a gray release. */
@@ -110,7 +105,10 @@ export const listVersions = (
 export const readVersion = (key: ConfigKey, row: string): Promise<ConfigFields> =>
   call('GET', `${OPS}/version`, { query: { ...key, row } });
 
-const download = (path: string, query: Parameters): Promise<Export> =>
+const download = <P extends `${typeof OPS}/export` | `${typeof BASE}/config/export2`>(
+  path: P,
+  query: Query<'GET', P>,
+): Promise<Export> =>
   send('GET', path, { query, silenceMillis: ARCHIVE_SILENCE_MILLIS }, async (response) => ({
     file: await response.blob(),
     graysLeftOut: Number(response.headers.get('Gray-Releases-Left-Out') ?? 0),
@@ -118,7 +116,7 @@ const download = (path: string, query: Parameters): Promise<Export> =>
 
 /** Returns a ZIP file of all configurations that a search finds. */
 export const exportFound = (filter: ConfigFilter): Promise<Export> =>
-  download(`${OPS}/export`, { ...filter });
+  download(`${OPS}/export`, filter);
 
 export const exportSelected = (configs: ConfigSummary[]): Promise<Export> =>
   download(`${BASE}/config/export2`, { ids: configs.map((one) => one.id).join(',') });
@@ -140,7 +138,7 @@ function resultOf(status: number, text: string): ImportResult {
 export function importConfigs(
   file: File,
   namespaceId: string,
-  policy: string,
+  policy: ImportPolicy,
   { signal, onProgress }: Run,
 ): Promise<ImportResult> {
   const body = new FormData();
@@ -166,7 +164,7 @@ const COPIED = 50;
 /** Copies configurations, some at a time. Stops at the first that exists if the policy says so. */
 export async function cloneConfigs(
   targetNamespaceId: string,
-  policy: string,
+  policy: ImportPolicy,
   configs: ConfigSummary[],
   { signal, onProgress }: Run,
 ): Promise<ImportResult> {

@@ -1,3 +1,5 @@
+import type { Form, Headers, Json, Method, Path, Query } from './requests';
+
 /** A request that the server has refused, or that did not reach it (status 0). */
 export class ApiError extends Error {
   constructor(
@@ -28,18 +30,28 @@ export class SilenceError extends ApiError {
 
 const SILENCE_MAX_MILLIS = 30_000;
 
-export type Parameters = Record<string, string | number | boolean | undefined>;
+type Parameters = Record<string, string | number | boolean | undefined>;
 
-interface Options {
-  query?: Parameters;
-  form?: Parameters;
-  json?: unknown;
+interface Options<Q, F, J, H> {
+  query?: Q;
+  form?: F;
+  json?: J;
   body?: FormData;
-  headers?: Record<string, string>;
+  headers?: H;
   signal?: AbortSignal;
   /** How long the server may say nothing. */
   silenceMillis?: number;
 }
+
+/** The parts of a request, with the names and types that the OpenAPI document has for them. */
+type OptionsOf<M extends Method, P extends Path<M>> = Options<
+  Query<M, P>,
+  Form<M, P>,
+  Json<M, P>,
+  Headers<M, P>
+>;
+
+type AnyOptions = Options<Parameters, Parameters, unknown, Parameters>;
 
 /** Reads a response; one that takes long calls `onPiece` for each sign of life. */
 type Reader<T> = (response: Response, onPiece: () => void) => Promise<T>;
@@ -72,10 +84,10 @@ function encode(parameters: Parameters): URLSearchParams {
 }
 
 /** Sends a request to a path below the page's own folder, and reads its response. */
-export async function send<T>(
-  method: string,
-  path: string,
-  options: Options,
+export async function send<T, M extends Method, P extends Path<M>>(
+  method: M,
+  path: P,
+  options: OptionsOf<M, P>,
   read: Reader<T>,
 ): Promise<T> {
   const { signal, silenceMillis = SILENCE_MAX_MILLIS } = options;
@@ -89,7 +101,8 @@ export async function send<T>(
     timer = setTimeout(stop, silenceMillis);
   };
   try {
-    return await read(await fetchAccepted(method, path, options, abort.signal), waitAnew);
+    const response = await fetchAccepted(method, `.${path}`, options as AnyOptions, abort.signal);
+    return await read(response, waitAnew);
   } catch (error) {
     signal?.throwIfAborted();
     if (abort.signal.aborted) throw new SilenceError(silenceMillis / 1000);
@@ -101,9 +114,14 @@ export async function send<T>(
   }
 }
 
-async function fetchAccepted(method: string, path: string, options: Options, signal: AbortSignal) {
+async function fetchAccepted(
+  method: string,
+  path: string,
+  options: AnyOptions,
+  signal: AbortSignal,
+) {
   const query = encode(options.query ?? {}).toString();
-  const headers: Record<string, string> = { ...options.headers };
+  const headers = Object.fromEntries(encode(options.headers ?? {}));
   const sentToken = token;
   if (token) headers['Authorization'] = `Bearer ${token}`;
   let body: BodyInit | null = options.body ?? null;
@@ -141,7 +159,11 @@ export function readFailure(status: number, text: string): ApiError {
 }
 
 /** Sends a request and returns the data in its envelope. */
-export const call = <T>(method: string, path: string, options: Options = {}): Promise<T> =>
+export const call = <T, M extends Method, P extends Path<M>>(
+  method: M,
+  path: P,
+  options: OptionsOf<M, P> = {},
+): Promise<T> =>
   send(
     method,
     path,
@@ -150,8 +172,11 @@ export const call = <T>(method: string, path: string, options: Options = {}): Pr
   );
 
 /** Sends a request whose answer has no envelope. */
-export const callBare = <T>(method: string, path: string, options: Options = {}): Promise<T> =>
-  send(method, path, options, (response) => response.json() as Promise<T>);
+export const callBare = <T, M extends Method, P extends Path<M>>(
+  method: M,
+  path: P,
+  options: OptionsOf<M, P> = {},
+): Promise<T> => send(method, path, options, (response) => response.json() as Promise<T>);
 
 /** Returns the data in the envelope of an answer. */
 export function unwrap(status: number, text: string): unknown {

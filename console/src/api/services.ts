@@ -1,4 +1,5 @@
 import { call } from './http';
+import type { Query } from './requests';
 import type {
   Instance,
   Override,
@@ -10,27 +11,20 @@ import type {
   Subscriber,
 } from './types';
 
-const BASE = 'v3/console/ns';
-const OPS = 'v3/console/ops';
+const BASE = '/v3/console/ns';
+const OPS = '/v3/console/ops';
 
-export interface ServiceFilter {
-  namespaceId: string;
-  name?: string;
-  group?: string;
-  withInstances?: boolean;
-  pageNo: number;
-  pageSize: number;
-}
+export type ServiceFilter = Query<'GET', '/v3/console/ops/service/list'>;
 
 export const listServices = (filter: ServiceFilter): Promise<Page<ServiceSummary>> =>
-  call('GET', `${OPS}/service/list`, { query: { ...filter } });
+  call('GET', `${OPS}/service/list`, { query: filter });
 
 /** Lists services of all namespaces that nobody can call, or that have a dead instance. */
 export const listTroubledServices = (pageSize: number): Promise<Page<ServiceSummary>> =>
   call('GET', `${OPS}/service/troubled`, { query: { pageSize } });
 
 export const readService = (key: ServiceKey): Promise<ServiceDetail> =>
-  call('GET', `${BASE}/service`, { query: { ...key } });
+  call('GET', `${BASE}/service`, { query: key });
 
 export interface ServiceSettings {
   protectThreshold: number;
@@ -53,7 +47,7 @@ export const updateService = (key: ServiceKey, settings: ServiceSettings): Promi
   call('PUT', `${BASE}/service`, { form: settingsForm(key, settings) });
 
 export const removeService = (key: ServiceKey): Promise<string> =>
-  call('DELETE', `${BASE}/service`, { query: { ...key } });
+  call('DELETE', `${BASE}/service`, { query: key });
 
 export const updateCluster = (key: ServiceKey, cluster: ServiceCluster): Promise<string> =>
   call('PUT', `${BASE}/service/cluster`, {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Rights } from '../api/access';
+import type { Permission, Rights } from '../api/access';
 import { mayWrite, mayWriteIn, resourceOf } from './rights';
 
-const rights = (resource: string, action: string): Rights => ({
+const rights = (resource: string, action: Permission['action']): Rights => ({
   username: 'ann',
   isAdmin: false,
   permissions: [{ role: 'r', resource, action }],

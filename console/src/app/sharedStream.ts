@@ -24,7 +24,7 @@ async function readStream(signal: AbortSignal, tell: (news: News) => void): Prom
   const isOver = () => signal.aborted;
   while (!isOver()) {
     const options = { signal, silenceMillis: SILENCE_MAX_MILLIS };
-    await send('GET', 'v3/console/ops/events', options, (response, onPiece) => {
+    await send('GET', '/v3/console/ops/events', options, (response, onPiece) => {
       pause = RETRY_MIN_MILLIS;
       tell({ kind: 'open' });
       return readEvents(

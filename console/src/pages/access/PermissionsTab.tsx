@@ -60,7 +60,7 @@ export function PermissionsTab() {
 interface Values {
   role: string;
   namespace: string;
-  action: string;
+  action: Permission['action'];
 }
 
 function PermissionDialog({ onClose }: { onClose: () => void }) {

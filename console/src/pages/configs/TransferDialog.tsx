@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { Alert, Form, Progress, Select } from 'antd';
 import { useState, type ReactNode } from 'react';
-import type { Run } from '../../api/configs';
+import type { ImportPolicy, Run } from '../../api/configs';
 import type { ImportResult } from '../../api/types';
 import { Dialog } from '../../components/Dialog';
 import { explain } from '../../components/Failure';
@@ -12,7 +12,7 @@ interface Props {
   title: ReactNode;
   button: Text;
   /** Absent while something is still to be chosen. */
-  write: ((policy: string, run: Run) => Promise<ImportResult>) | undefined;
+  write: ((policy: ImportPolicy, run: Run) => Promise<ImportResult>) | undefined;
   onClose: () => void;
   children: ReactNode;
 }
@@ -24,7 +24,7 @@ interface Props {
 export function TransferDialog({ title, button, write, onClose, children }: Props) {
   const { t } = useTranslation();
   const queries = useQueryClient();
-  const [policy, setPolicy] = useState('ABORT');
+  const [policy, setPolicy] = useState<ImportPolicy>('ABORT');
   const [running, setRunning] = useState<AbortController | null>(null);
   const [progress, setProgress] = useState({ written: 0, total: 0 });
   const isStopped = running === null && progress.total > 0;
