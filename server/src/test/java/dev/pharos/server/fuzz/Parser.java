@@ -80,9 +80,9 @@ public record Parser(
                 .repairedBy(Checksums::ofParts);
     }
 
-    /** Counts garbage too, so it is far above the size of any result. */
+    /** Counts garbage too: the JDK takes kilobytes for each exception or pattern. */
     private static long usualBytesMax(long length) {
-        return (1 << 20) + 1_000 * length;
+        return (1 << 20) + 10_000 * length;
     }
 
     public static List<byte[]> utf8(String... texts) {

@@ -68,8 +68,6 @@ final class Parsers {
                                 Parser.utf8(
                                         "# ports\nserver.port=8848\r\na.b : x\\\n  y\n",
                                         "\ufeff名字＝\\u4e2d\n! c\nk\\ 1 C:\\\\d\n"))
-                        // The JDK takes a buffer of 16 KB for each line with a backslash.
-                        .allocatingUpTo(length -> (1 << 20) + 10_000 * length)
                         .refusingWith(SettingException.class),
                 Parser.ofText(
                                 "seed-list",

@@ -53,7 +53,7 @@ public final class ArchiveParsers {
                                                         "g.a~yml.app=shop".getBytes(UTF_8),
                                                         "top/g/%2F中.yml",
                                                         text)))
-                                .allocatingUpTo(length -> 1_000 * length + UNPACKED_MAX_BYTES),
+                                .allocatingUpTo(length -> 10_000 * length + UNPACKED_MAX_BYTES),
                         // The next two are packed after the change, which passes Deflate and the
                         // checksum.
                         Parser.of(
