@@ -16,9 +16,11 @@ const SCREENSHOTS = new URL('../screenshots/', import.meta.url).pathname;
 export const nodes = (): TestNode[] =>
   JSON.parse(process.env['PHAROS_NODES'] ?? '[]') as TestNode[];
 
-/** Starts the Chromium on the PATH, without its own traffic. */
+/** Starts the Chromium on the PATH, without its own traffic; the headless shell needs less CPU. */
 export function openBrowser(): Promise<Browser> {
-  const found = execFileSync('sh', ['-c', 'command -v chromium || command -v google-chrome']);
+  const search =
+    'command -v chromium-headless-shell || command -v chromium || command -v google-chrome';
+  const found = execFileSync('sh', ['-c', search]);
   return chromium.launch({
     executablePath: found.toString().trim(),
     args: [
