@@ -6,6 +6,7 @@ import dev.pharos.server.api.http.ErrorResponder;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.ErrorPage;
+import dev.pharos.server.api.json.InvalidJsonException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -19,10 +20,14 @@ public final class ConfigErrorResponder implements ErrorResponder {
 
     @Override
     public HttpResponse response(HttpCall call, Throwable failure) {
-        return failure instanceof FaultException refused
-                ? HttpResponse.text(
-                        status(refused.fault()), ErrorResponder.message(call, refused.fault()))
-                : HttpResponse.text(500, "the server failed; its log says why");
+        return switch (failure) {
+            case FaultException refused ->
+                    HttpResponse.text(
+                            status(refused.fault()), ErrorResponder.message(call, refused.fault()));
+            case InvalidJsonException broken ->
+                    HttpResponse.text(400, String.valueOf(broken.getMessage()));
+            default -> HttpResponse.text(500, "the server failed; its log says why");
+        };
     }
 
     @Override

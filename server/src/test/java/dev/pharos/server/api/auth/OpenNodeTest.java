@@ -95,4 +95,14 @@ final class OpenNodeTest {
         assertThat(node.ask("GET", "/v3/client/ai/capabilities", "").body())
                 .contains("\"schemaVersion\":1", "\"radV1\":false", "\"prompt\":false");
     }
+
+    @Test
+    void refusesBrokenJsonBelowV1WithItsCause() throws Exception {
+        for (String path :
+                new String[] {"/v1/core/cluster/report", "/v1/cs/configs?clone=true&tenant="}) {
+            var response = node.ask("POST", path, "a=b");
+            assertThat(response.statusCode()).isEqualTo(400);
+            assertThat(response.body()).contains("line 1");
+        }
+    }
 }
