@@ -20,7 +20,7 @@ export interface Scope {
   namespaceId: string;
   /** Its name, and its id where that is another word. */
   label: string;
-  /** Those that the user may see. */
+  /** Namespaces that the user may see. */
   namespaces: Namespace[];
   choose: (namespaceId: string) => void;
 }

@@ -14,7 +14,7 @@ import { useTranslation } from '../../i18n';
 import { FieldChanges } from './FieldChanges';
 import { differing, fieldsOf } from './fields';
 
-/** What a version has where nothing was said, or where the tables of an old Nacos have no column. */
+/** Fields of a version where none were given, or where the tables of an old Nacos have no column. */
 const UNSAID: ConfigFields = { content: '', type: 'text', desc: '', appName: '', configTags: '' };
 
 interface Props {

@@ -160,7 +160,7 @@ export function ClusterSection({ place, cluster }: Props) {
   );
 }
 
-/** What an operator has set, and what the instance therefore cannot change by registering again. */
+/** Properties that an operator has set, which the instance therefore cannot change by registering again. */
 function Overrides({ override: { enabled, weight, metadata } }: { override: Override }) {
   const { t } = useTranslation();
   const parts = [

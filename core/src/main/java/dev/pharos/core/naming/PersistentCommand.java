@@ -242,7 +242,7 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
         @Override
         public Declaration declaration() {
             return declare(
-                    this, FIRST, TRAIL, "forget-amendments", () -> " instances=" + expected.size());
+                    this, FIRST, TRAIL, "forget-overrides", () -> " instances=" + expected.size());
         }
     }
 

@@ -244,7 +244,7 @@ public final class SimulatedNetwork {
 
         @Override
         public CompletionStage<byte[]> request(
-                NodeId peer, Topic topic, byte[] message, Duration patience) {
+                NodeId peer, Topic topic, byte[] message, Duration timeout) {
             Way way = new Way(self, peer);
             Station end = line(way).end;
             if (ended || end == null) {
@@ -265,7 +265,7 @@ public final class SimulatedNetwork {
                                             (answer, failure) ->
                                                     answered(way, reply, answer, failure)));
             time.after(
-                    patience,
+                    timeout,
                     () -> {
                         if (!ended) {
                             reply.completeExceptionally(new TimeoutException("no answer"));

@@ -41,7 +41,7 @@ public record HttpLimits(Sizes sizes, Timeouts timeouts, Counts counts) {
      * Limits of concurrency.
      *
      * @param connectionsMax a further connection is refused with a message
-     * @param parkedMax calls of {@link Route.Pace#PARKING} routes
+     * @param parkedMax calls of {@link Route.Mode#LONG_POLL} routes
      * @param blockingMax calls of {@link Route.Pace#BLOCKING} routes
      */
     public record Counts(int connectionsMax, int parkedMax, int blockingMax) {}

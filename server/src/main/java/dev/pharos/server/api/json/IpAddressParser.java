@@ -30,8 +30,8 @@ public final class IpAddressParser {
 
     /**
      * Returns the address of an HTTP client: the first one that a proxy names, else that of the
-     * socket. Source: http-v1 §1 of the reference. Anything but an address is ignored in these
-     * headers, since clients can send them.
+     * socket. Source: Nacos 2.5.1. Anything but an address is ignored in these headers, since
+     * clients can send them.
      *
      * @param headers returns the value of a header
      */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * MCP servers as clients send and read them.
  *
- * <p>Source: golden 53-admin-core-v3/mcp-*; http-v3 §5 and grpc.md of the reference.
+ * <p>Source: Nacos 3.0.3 and 3.1.
  */
 public final class McpJson {
     private static final String CAPABILITIES = "capabilities";

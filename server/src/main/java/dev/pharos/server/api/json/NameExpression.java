@@ -10,8 +10,8 @@ import java.util.regex.PatternSyntaxException;
  * Search expression for names, as in Nacos: a regular expression that matches anywhere in the name.
  *
  * <p>Fails: {@link FaultException} with {@code Invalid} when the expression is malformed, and in
- * {@link #test} when it reads more than {@value #READS_MAX} characters for one name. Source:
- * naming-v1 §4 of the reference.
+ * {@link #test} when it reads more than {@value #READS_MAX} characters for one name. Source: Nacos
+ * 2.5.1.
  */
 public final class NameExpression implements Predicate<String> {
     private static final int READS_MAX = 50_000;

@@ -1,6 +1,6 @@
 package dev.pharos.server.api.response;
 
-/** Codes of the response envelope, with their fixed texts. Source: http-v2 §2 of the reference. */
+/** Codes of the response envelope, with their fixed texts. Source: Nacos 2.5.1 and 3.0.3. */
 public enum ResultCode {
     SUCCESS(0, "success"),
     PARAMETER_MISSING(10_000, "parameter missing"),

@@ -28,7 +28,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/** Handlers of requests for configurations. Source: grpc.md §6 of the reference. */
+/** Handlers of requests for configurations. Source: Nacos 2.5.1 and 3.0.3. */
 final class ConfigRpc {
     private static final byte[] DONE = RpcResponses.success(_ -> {});
 

@@ -100,7 +100,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
 
     /**
      * Returns the tag of the client's application, which the rules of gray releases use. Source:
-     * grpc.md §6.2 of the reference.
+     * Nacos 2.5.1.
      */
     Optional<String> tag() {
         return Optional.ofNullable(connection.labels().get("app_Vipserver-Tag"));

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
-/** Handlers of requests for MCP servers. Source: grpc.md §7 of the reference, <i>AI / MCP</i>. */
+/** Handlers of requests for MCP servers. Source: Nacos 3.0.3 and 3.1. */
 final class McpRpc {
     private static final String REGISTER = "registerEndpoint";
     private static final String DEREGISTER = "deregisterEndpoint";

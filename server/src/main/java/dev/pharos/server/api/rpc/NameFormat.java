@@ -9,7 +9,7 @@ import java.util.function.Function;
 
 /**
  * Form of names in the messages of a fuzzy watch, which differs between services and
- * configurations. Source: grpc.md §5.5 and §6.5 of the reference.
+ * configurations. Source: Nacos 3.0.3.
  *
  * @param messages beginning of the message types
  * @param changes end of the change types

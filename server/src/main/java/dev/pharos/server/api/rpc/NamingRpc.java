@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
-/** Handlers of naming requests. Source: grpc.md §5 of the reference. */
+/** Handlers of naming requests. Source: Nacos 2.5.1 and 3.0.3. */
 final class NamingRpc {
     private static final String REGISTER = "registerInstance";
     private static final String DEREGISTER = "deregisterInstance";

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * Handler of the <i>fuzzy watch</i>: requests of 3.x clients to be notified about all services, or
- * all configurations, whose names match a pattern. Source: grpc.md §5.5 and §6.5 of the reference.
+ * all configurations, whose names match a pattern. Source: Nacos 3.0.3.
  *
  * @param <N> name of a service or of a configuration
  */

@@ -7,8 +7,7 @@ import dev.pharos.server.service.account.AccessWriter;
 import dev.pharos.server.service.account.LoginService;
 
 /**
- * Recognizes the user of a request by the token in its headers. Source: auth.md §3 of the
- * reference.
+ * Recognizes the user of a request by the token in its headers. Source: Nacos 2.5.1.
  *
  * @param isOn whether clients need a login
  */

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * and none is null. A refusal has the response type of its request, because clients repeat a call
  * that is answered with {@code ErrorResponse}.
  *
- * <p>Source: grpc.md §2 and §4 of the reference.
+ * <p>Source: Nacos 2.5.1 and 3.0.3.
  */
 final class RpcResponses {
     private static final int OK = 200;

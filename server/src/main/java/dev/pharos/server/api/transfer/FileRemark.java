@@ -1,8 +1,8 @@
 package dev.pharos.server.api.transfer;
 
-/** What an import has to say about a file of the zip, or a clone about an id. */
+/** Remark of an import about a file of the zip, or of a clone about an id. */
 record FileRemark(Kind kind, String name, String reason) {
-    /** What became of the file. */
+    /** Outcome for the file. */
     enum Kind {
         /** It may be meant as a configuration, but was not stored. */
         UNRECOGNIZED,

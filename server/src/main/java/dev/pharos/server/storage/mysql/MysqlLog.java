@@ -79,7 +79,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
     private final ExternalChangeScanner scanner;
     private final HistoryPurger purger;
     private final LocalCopyWriter copy;
-    private final Duration patience;
+    private final Duration writeTimeout;
     private final Duration poll;
     private final Semaphore signal = new Semaphore(0);
     private final PendingBarriers barriers = new PendingBarriers();
@@ -124,7 +124,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         this.purger = new HistoryPurger(writable, changes);
         this.copy =
                 new LocalCopyWriter(runtime, dependencies.copy(), dependencies.replica(), applier);
-        this.patience = settings.patience();
+        this.writeTimeout = settings.writeTimeout();
         this.poll = settings.poll();
     }
 
@@ -300,7 +300,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         if (status.hasFailed()) {
             return SILENT_MAX;
         }
-        return status.silence().compareTo(SILENT_MAX) < 0 ? patience : Duration.ZERO;
+        return status.silence().compareTo(SILENT_MAX) < 0 ? writeTimeout : Duration.ZERO;
     }
 
     private void run() {

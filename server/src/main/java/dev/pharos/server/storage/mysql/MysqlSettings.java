@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  *
  * @param databases addresses of the database, of which one is used at a time
  * @param pool properties of the connection pool, with the names of HikariCP
- * @param patience maximum time that a request waits for a change
+ * @param writeTimeout maximum time that a request waits for a change
  * @param waitingMax maximum number of commands that wait
  * @param waitingBytesMax maximum size of these commands
  * @param poll interval at which changes of other nodes are looked for, if there is no hint
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public record MysqlSettings(
         List<Database> databases,
         Map<String, String> pool,
-        Duration patience,
+        Duration writeTimeout,
         int waitingMax,
         long waitingBytesMax,
         Duration poll) {
@@ -40,10 +40,10 @@ public record MysqlSettings(
     public MysqlSettings(
             List<Database> databases,
             Map<String, String> pool,
-            Duration patience,
+            Duration writeTimeout,
             int waitingMax,
             long waitingBytesMax) {
-        this(databases, pool, patience, waitingMax, waitingBytesMax, POLL);
+        this(databases, pool, writeTimeout, waitingMax, waitingBytesMax, POLL);
     }
 
     /**

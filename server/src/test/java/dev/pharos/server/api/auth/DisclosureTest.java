@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a user with rights in one namespace learns of another. */
+/** A user with rights in one namespace learns nothing of another. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class DisclosureTest {
     private static final String SECRET = "/v1/cs/configs?tenant=prod&group=G&dataId=merger";

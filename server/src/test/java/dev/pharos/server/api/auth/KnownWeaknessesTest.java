@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Ways around the login that releases of Nacos had. Source: auth.md §9 of the reference. */
+/** Ways around the login that releases of Nacos had. */
 final class KnownWeaknessesTest {
     private static final String GUARDED = "/v1/cs/configs?dataId=d&group=g";
     private static final String PUBLISHED =

@@ -195,7 +195,7 @@ final class NamingRpcTest {
                                         .doesNotContain("\"total\":0,", "\"succeed\":0,"));
     }
 
-    /** Source: http-v1.md §5 of the reference: the status applies to HTTP only. */
+    /** Source: Nacos 2.5.1: the status applies to HTTP only. */
     @Test
     void servesGrpcWhileTheHttpApiIsClosed() {
         node.operator("PUT", "switches?entry=overriddenServerStatus&value=DOWN");
