@@ -214,7 +214,7 @@ final class DatabaseAwayTest {
                                 new MysqlSettings.Database(
                                         database.url(), NacosDatabase.OPERATOR, "no")),
                         right.pool(),
-                        right.patience(),
+                        right.writeTimeout(),
                         right.waitingMax(),
                         right.waitingBytesMax());
         try (StorageNode node = StorageNode.start(wrong)) {
@@ -237,7 +237,7 @@ final class DatabaseAwayTest {
         return new MysqlSettings(
                 List.of(new MysqlSettings.Database(url, NacosDatabase.OPERATOR, MariaDb.PASSWORD)),
                 direct.pool(),
-                direct.patience(),
+                direct.writeTimeout(),
                 direct.waitingMax(),
                 direct.waitingBytesMax());
     }

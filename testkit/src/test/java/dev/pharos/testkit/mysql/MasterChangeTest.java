@@ -80,7 +80,7 @@ final class MasterChangeTest {
                         StorageNode.settings(second, user).databases().getFirst(),
                         one.databases().getFirst()),
                 one.pool(),
-                one.patience(),
+                one.writeTimeout(),
                 one.waitingMax(),
                 one.waitingBytesMax());
     }

@@ -158,7 +158,7 @@ final class MysqlLogTest {
                 new MysqlSettings(
                         usual.databases(),
                         usual.pool(),
-                        usual.patience(),
+                        usual.writeTimeout(),
                         usual.waitingMax(),
                         usual.waitingBytesMax(),
                         Duration.ofHours(1));

@@ -42,7 +42,7 @@ public record HttpLimits(Sizes sizes, Timeouts timeouts, Counts counts) {
      *
      * @param connectionsMax a further connection is refused with a message
      * @param parkedMax calls of {@link Route.Mode#LONG_POLL} routes
-     * @param blockingMax calls of {@link Route.Pace#BLOCKING} routes
+     * @param blockingMax calls of {@link Route.Mode#BLOCKING} routes
      */
     public record Counts(int connectionsMax, int parkedMax, int blockingMax) {}
 
