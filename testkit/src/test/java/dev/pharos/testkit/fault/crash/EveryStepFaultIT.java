@@ -111,6 +111,7 @@ final class EveryStepFaultIT {
         List<String> words = new ArrayList<>(StraceParser.COMMAND);
         words.addAll(List.of(StraceParser.CALLS, "-o", trace.toString()));
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        words.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
         words.addAll(List.of("-XX:-UsePerfData", "-cp", System.getProperty("java.class.path")));
         words.addAll(List.of(RecordedProcess.class.getName(), folder.toString()));
         words.addAll(List.of(said.toString(), backup.toString()));
