@@ -1,7 +1,7 @@
 package dev.pharos.core.config;
 
 import dev.pharos.core.memory.MemorySize;
-import dev.pharos.core.text.CommaList;
+import dev.pharos.core.model.CommaList;
 import java.util.Arrays;
 
 /**

@@ -1,9 +1,6 @@
 package dev.pharos.server.bootstrap;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.PeerLiveness;
-import dev.pharos.core.model.RaftRole;
 import dev.pharos.server.api.console.ChangeStreams;
 import dev.pharos.server.api.console.ClientSearch;
 import dev.pharos.server.api.console.ConsoleConfigEndpoints;
@@ -27,7 +24,10 @@ import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
 import dev.pharos.server.spi.DatabaseControl;
 import dev.pharos.server.spi.Findings;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.PeerLiveness;
+import dev.pharos.server.spi.RaftRole;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.StateMachines;
 import java.util.List;

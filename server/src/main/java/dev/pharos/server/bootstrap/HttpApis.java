@@ -1,6 +1,5 @@
 package dev.pharos.server.bootstrap;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.server.api.auth.AccountEndpoints;
 import dev.pharos.server.api.auth.AuditEndpoints;
 import dev.pharos.server.api.auth.HttpAuthenticator;
@@ -68,6 +67,7 @@ import dev.pharos.server.settings.SettingKey;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.ClientDirectory;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
 import java.util.ArrayList;
 import java.util.List;

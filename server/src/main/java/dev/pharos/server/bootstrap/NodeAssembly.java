@@ -1,6 +1,5 @@
 package dev.pharos.server.bootstrap;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.grpc.GrpcServer;
 import dev.pharos.server.api.grpc.PayloadHandler;
@@ -37,6 +36,7 @@ import dev.pharos.server.spi.EphemeralCommandLog;
 import dev.pharos.server.spi.FormationControl;
 import dev.pharos.server.spi.MemberLevels;
 import dev.pharos.server.spi.NacosAccounts;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Prober;
 import dev.pharos.server.spi.StateMemoryLimits;

@@ -1,8 +1,6 @@
 package dev.pharos.server.bootstrap;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.PeerLiveness;
-import dev.pharos.core.model.RaftRole;
 import dev.pharos.server.api.grpc.GrpcServer;
 import dev.pharos.server.api.http.HttpServer;
 import dev.pharos.server.api.udp.UdpSubscriptions;
@@ -10,6 +8,8 @@ import dev.pharos.server.metrics.NodeGauges;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.PeerLiveness;
+import dev.pharos.server.spi.RaftRole;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.util.List;
 import java.util.Optional;

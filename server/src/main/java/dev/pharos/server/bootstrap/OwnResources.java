@@ -1,8 +1,8 @@
 package dev.pharos.server.bootstrap;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.server.spi.ClientDirectory.NodeResources;
 import dev.pharos.server.spi.ClientDirectory.Usage;
+import dev.pharos.server.spi.NodeAddress;
 import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.pharos.server.bootstrap;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.server.api.grpc.GrpcConnection;
 import dev.pharos.server.api.node.ConnectedClients;
+import dev.pharos.server.spi.NodeAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.pharos.server.bootstrap;
 
-import dev.pharos.core.text.TextLines;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.PropertiesFile;
 import dev.pharos.server.settings.SettingException;
@@ -9,6 +8,7 @@ import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.SettingSource;
 import dev.pharos.server.settings.SettingSource.Kind;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.text.TextLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

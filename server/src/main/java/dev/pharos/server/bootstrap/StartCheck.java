@@ -1,6 +1,5 @@
 package dev.pharos.server.bootstrap;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.cluster.MembershipPlan;
 import dev.pharos.server.bootstrap.storage.MysqlStorage;
@@ -9,6 +8,7 @@ import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.storage.mysql.MysqlSettings;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.pharos.server.cli;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.pharos.core.text.TextEncoding;
+import dev.pharos.server.text.TextEncoding;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;

@@ -1,6 +1,5 @@
 package dev.pharos.server.cli;
 
-import dev.pharos.core.model.SeedNode;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.bootstrap.StartCheck;
 import dev.pharos.server.cluster.SeedList;
@@ -11,6 +10,7 @@ import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKey;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.StoreChoice;
+import dev.pharos.server.spi.SeedNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;

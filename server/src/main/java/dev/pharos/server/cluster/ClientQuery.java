@@ -1,7 +1,6 @@
 package dev.pharos.server.cluster;
 
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
@@ -18,6 +17,7 @@ import dev.pharos.server.spi.ClientDirectory.PushSample;
 import dev.pharos.server.spi.ClientDirectory.Relocation;
 import dev.pharos.server.spi.ClientDirectory.SubscribedClient;
 import dev.pharos.server.spi.ClientDirectory.Usage;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.Subscriber;
 import java.time.Duration;
 import java.util.List;

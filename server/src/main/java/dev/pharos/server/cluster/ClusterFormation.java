@@ -2,7 +2,7 @@ package dev.pharos.server.cluster;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.SeedNodes;
+import dev.pharos.server.spi.SeedNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

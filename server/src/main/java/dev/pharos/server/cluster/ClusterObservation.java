@@ -1,9 +1,9 @@
 package dev.pharos.server.cluster;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.SeedNodes;
 import dev.pharos.server.cluster.transport.Handshake;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.SeedNodes;
 import java.util.List;
 import java.util.Optional;
 

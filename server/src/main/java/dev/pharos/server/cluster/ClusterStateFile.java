@@ -3,12 +3,12 @@ package dev.pharos.server.cluster;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.spi.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

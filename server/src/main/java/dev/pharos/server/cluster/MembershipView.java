@@ -1,13 +1,13 @@
 package dev.pharos.server.cluster;
 
 import dev.pharos.core.model.Fault;
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.PeerLiveness;
-import dev.pharos.core.model.RaftRole;
 import dev.pharos.server.cluster.ClusterMembership.MembershipStatus;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.spi.ClusterView;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.PeerLiveness;
+import dev.pharos.server.spi.RaftRole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package dev.pharos.server.cluster;
 
 import dev.pharos.core.model.Fault;
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.RaftRole;
 import dev.pharos.server.cluster.ClusterMembership.MembershipStatus;
 import dev.pharos.server.cluster.ClusterStateFile.Stage;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.RaftRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package dev.pharos.server.cluster;
 
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.RaftRole;
-import dev.pharos.core.model.SeedNodes;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.RaftRole;
+import dev.pharos.server.spi.SeedNodes;
 import dev.pharos.server.spi.StateMemoryLimits;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -1,7 +1,6 @@
 package dev.pharos.server.cluster;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.SeedNode;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.cluster.transport.PeerStatus;
@@ -9,6 +8,7 @@ import dev.pharos.server.cluster.transport.PeerTarget;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.PeerLink;
+import dev.pharos.server.spi.SeedNode;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

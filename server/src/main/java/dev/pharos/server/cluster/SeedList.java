@@ -1,6 +1,6 @@
 package dev.pharos.server.cluster;
 
-import dev.pharos.core.model.SeedNodes;
+import dev.pharos.server.spi.SeedNodes;
 import java.util.Optional;
 
 /**

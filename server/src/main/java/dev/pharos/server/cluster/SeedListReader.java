@@ -2,11 +2,11 @@ package dev.pharos.server.cluster;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.core.model.NodeAddress;
-import dev.pharos.core.model.SeedNode;
-import dev.pharos.core.model.SeedNodes;
-import dev.pharos.core.text.LookalikeCharacters;
-import dev.pharos.core.text.TextLines;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.SeedNode;
+import dev.pharos.server.spi.SeedNodes;
+import dev.pharos.server.text.LookalikeCharacters;
+import dev.pharos.server.text.TextLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

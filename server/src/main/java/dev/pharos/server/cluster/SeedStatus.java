@@ -1,9 +1,9 @@
 package dev.pharos.server.cluster;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.SeedNode;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerStatus;
+import dev.pharos.server.spi.SeedNode;
 import java.util.Optional;
 
 /**

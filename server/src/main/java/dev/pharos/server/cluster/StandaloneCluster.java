@@ -2,11 +2,11 @@ package dev.pharos.server.cluster;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.PeerLiveness;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.FormationControl;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.PeerLiveness;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

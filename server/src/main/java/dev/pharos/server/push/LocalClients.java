@@ -1,9 +1,9 @@
 package dev.pharos.server.push;
 
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.spi.ClientDirectory;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.PushChannel;
 import dev.pharos.server.spi.Subscriber;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.pharos.server.settings;
 
-import dev.pharos.core.text.LookalikeCharacters;
+import dev.pharos.server.text.LookalikeCharacters;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.pharos.server.settings;
 
-import dev.pharos.core.text.LookalikeCharacters;
-import dev.pharos.core.text.TextLines;
+import dev.pharos.server.text.LookalikeCharacters;
+import dev.pharos.server.text.TextLines;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.AccessDeniedException;

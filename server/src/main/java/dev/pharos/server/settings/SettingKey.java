@@ -1,6 +1,6 @@
 package dev.pharos.server.settings;
 
-import dev.pharos.core.text.LookalikeCharacters;
+import dev.pharos.server.text.LookalikeCharacters;
 import java.util.List;
 
 /** Declaration of a setting. Compared by identity, because each is declared once. */

@@ -1,6 +1,6 @@
 package dev.pharos.server.settings;
 
-import dev.pharos.core.text.LookalikeCharacters;
+import dev.pharos.server.text.LookalikeCharacters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

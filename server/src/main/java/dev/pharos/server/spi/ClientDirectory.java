@@ -1,7 +1,6 @@
 package dev.pharos.server.spi;
 
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.ServiceName;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,7 @@
 package dev.pharos.server.spi;
 
 import dev.pharos.core.model.Fault;
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.PeerLiveness;
-import dev.pharos.core.model.RaftRole;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

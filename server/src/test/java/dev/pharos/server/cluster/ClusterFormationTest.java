@@ -2,13 +2,13 @@ package dev.pharos.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.RaftRole;
-import dev.pharos.core.model.SeedNode;
-import dev.pharos.core.model.SeedNodes;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.RaftRole;
+import dev.pharos.server.spi.SeedNode;
+import dev.pharos.server.spi.SeedNodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,16 +1,16 @@
 package dev.pharos.server.cluster;
 
 import dev.pharos.core.model.FaultException;
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.RaftRole;
-import dev.pharos.core.model.SeedNodes;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.codec.CodecParsers;
 import dev.pharos.server.fuzz.Parser;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.RaftRole;
+import dev.pharos.server.spi.SeedNodes;
 import dev.pharos.server.spi.StateMemoryLimits;
 import java.io.IOException;
 import java.nio.file.Path;

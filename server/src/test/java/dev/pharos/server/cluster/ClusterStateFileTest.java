@@ -3,8 +3,8 @@ package dev.pharos.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.server.spi.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.pharos.server.cluster;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.RaftRole;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.RaftRole;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

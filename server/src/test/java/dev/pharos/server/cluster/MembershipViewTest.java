@@ -2,12 +2,12 @@ package dev.pharos.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.PeerLiveness;
-import dev.pharos.core.model.RaftRole;
 import dev.pharos.server.spi.ClusterView.Node;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.PeerLiveness;
+import dev.pharos.server.spi.RaftRole;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

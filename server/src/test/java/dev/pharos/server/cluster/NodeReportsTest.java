@@ -3,13 +3,13 @@ package dev.pharos.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.SeedNodes;
 import dev.pharos.server.bootstrap.SystemRuntime;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.cluster.transport.PeerSettings;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.SeedNodes;
 import dev.pharos.server.spi.StateMemoryLimits;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,7 +1,6 @@
 package dev.pharos.server.fuzz;
 
 import dev.pharos.core.model.FaultException;
-import dev.pharos.core.model.SeedNodes;
 import dev.pharos.server.api.config.ListenParsers;
 import dev.pharos.server.api.grpc.GrpcParsers;
 import dev.pharos.server.api.http.HttpParsers;
@@ -15,6 +14,7 @@ import dev.pharos.server.cluster.replication.ReplicationParsers;
 import dev.pharos.server.cluster.transport.TransportParsers;
 import dev.pharos.server.settings.PropertiesFile;
 import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.spi.SeedNodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,15 +3,15 @@ package dev.pharos.testkit.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.PeerLiveness;
-import dev.pharos.core.model.RaftRole;
 import dev.pharos.server.cluster.StandaloneCluster;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.ClusterView.Cluster;
 import dev.pharos.server.spi.ClusterView.Node;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.PeerLiveness;
+import dev.pharos.server.spi.RaftRole;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

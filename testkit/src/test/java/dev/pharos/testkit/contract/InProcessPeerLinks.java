@@ -1,12 +1,12 @@
 package dev.pharos.testkit.contract;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.bootstrap.SystemRuntime;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.cluster.transport.PeerSettings;
 import dev.pharos.server.cluster.transport.PeerTarget;
+import dev.pharos.server.spi.NodeAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,9 +2,7 @@ package dev.pharos.testkit.contract;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.PeerLiveness;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.replication.NodeIncarnation;
@@ -17,6 +15,8 @@ import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.EphemeralCommandLog;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.PeerLiveness;
 import dev.pharos.server.state.NamingStateMachine;
 import java.io.IOException;
 import java.time.Duration;

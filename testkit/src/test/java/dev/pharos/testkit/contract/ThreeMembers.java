@@ -1,6 +1,5 @@
 package dev.pharos.testkit.contract;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.bootstrap.SystemRuntime;
 import dev.pharos.server.cluster.ClusterMembership;
@@ -11,6 +10,7 @@ import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.cluster.transport.PeerSettings;
 import dev.pharos.server.spi.ClusterView;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -28,7 +28,7 @@ final class ArchitectureTest {
     private static final String MODEL = "dev.pharos.core.model..";
     private static final String NAMING = "dev.pharos.core.naming..";
     private static final String REPLICATION = "dev.pharos.core.replication..";
-    private static final String TEXT = "dev.pharos.core.text..";
+    private static final String TEXT = "dev.pharos.server.text..";
 
     private static final String SERVER = "dev.pharos.server..";
     private static final String API = "dev.pharos.server.api..";
@@ -90,9 +90,8 @@ final class ArchitectureTest {
                 CORE,
                 layer(MEMORY),
                 layer(MODEL),
-                layer(TEXT),
                 layer(COMMAND).mayUse(MODEL),
-                layer(CONFIG).mayUse(COMMAND, MEMORY, MODEL, TEXT),
+                layer(CONFIG).mayUse(COMMAND, MEMORY, MODEL),
                 layer(ACCESS).mayUse(COMMAND, CONFIG, MEMORY, MODEL),
                 layer(NAMING).mayUse(COMMAND, MEMORY, MODEL),
                 layer(REPLICATION).mayUse(COMMAND, MODEL, NAMING));
@@ -104,20 +103,21 @@ final class ArchitectureTest {
         checkLayers(
                 SERVER,
                 layer(FILES),
+                layer(TEXT),
                 layer(LOGGING),
                 layer(METRICS),
-                layer(SETTINGS).mayUse(SPI),
+                layer(SETTINGS).mayUse(SPI, TEXT),
                 layer(SPI),
                 layer(AUTH).mayUse(SPI),
                 layer(TLS).mayUse(SPI),
-                layer(CLUSTER).mayUse(FILES, METRICS, SPI, TLS),
+                layer(CLUSTER).mayUse(FILES, METRICS, SPI, TEXT, TLS),
                 layer(DIAGNOSIS).mayUse(SPI),
                 layer(HEALTHCHECK).mayUse(SPI),
                 layer(PUSH).mayUse(METRICS, SPI),
                 layer(STATE).mayUse(PUSH, SPI),
-                layer(SERVICE).mayUse(AUTH, PUSH, SPI, STATE),
+                layer(SERVICE).mayUse(AUTH, PUSH, SPI, STATE, TEXT),
                 layer(STORAGE).mayUse(SPI),
-                layer(API).mayUse(SERVICE, SPI, TLS),
+                layer(API).mayUse(SERVICE, SPI, TEXT, TLS),
                 layer(BOOTSTRAP)
                         .mayUse(
                                 API,
@@ -134,11 +134,12 @@ final class ArchitectureTest {
                                 SPI,
                                 STATE,
                                 STORAGE,
+                                TEXT,
                                 TLS),
                 layer(CLI)
                         .mayUse(
                                 API, BOOTSTRAP, CLUSTER, FILES, LOGGING, METRICS, PUSH, SERVICE,
-                                SETTINGS, SPI, STATE, STORAGE, TLS));
+                                SETTINGS, SPI, STATE, STORAGE, TEXT, TLS));
     }
 
     @Test

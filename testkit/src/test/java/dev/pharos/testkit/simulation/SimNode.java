@@ -1,9 +1,7 @@
 package dev.pharos.testkit.simulation;
 
 import dev.pharos.core.access.AccessView;
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.PeerLiveness;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.NamingValidator;
@@ -22,6 +20,8 @@ import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.NamingWriter;
 import dev.pharos.server.spi.ClusterView;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.PeerLiveness;
 import dev.pharos.server.spi.StateMemoryLimits;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;

@@ -8,8 +8,8 @@ import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.config.ConfigCommand.Expected;
 import dev.pharos.core.config.ConfigReader;
+import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.text.CommaList;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.service.config.ConfigSearch;

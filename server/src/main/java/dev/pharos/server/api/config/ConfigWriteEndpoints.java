@@ -11,8 +11,8 @@ import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.Fault;
-import dev.pharos.core.text.CommaList;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;

@@ -1,9 +1,9 @@
 package dev.pharos.server.api.endpoint;
 
 import dev.pharos.core.model.AllowedCharacters;
+import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.core.text.CommaList;
 import dev.pharos.server.api.endpoint.FieldSpec.Place;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.json.Json;

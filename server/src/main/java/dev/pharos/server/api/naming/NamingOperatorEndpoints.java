@@ -11,7 +11,6 @@ import static dev.pharos.server.api.naming.NamingParams.SERVICE;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import com.sun.management.OperatingSystemMXBean;
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.NamingSettings;
 import dev.pharos.server.api.endpoint.Api;
@@ -29,6 +28,7 @@ import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.NamingSettingsService;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.service.naming.SubscriptionService;
+import dev.pharos.server.spi.NodeAddress;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

@@ -7,8 +7,6 @@ import static dev.pharos.server.api.endpoint.Field.text;
 import static dev.pharos.server.api.endpoint.Field.textOrJson;
 
 import dev.pharos.core.model.Fault;
-import dev.pharos.core.model.PeerLiveness;
-import dev.pharos.core.model.RaftRole;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -27,6 +25,8 @@ import dev.pharos.server.spi.ClusterView.Cluster;
 import dev.pharos.server.spi.ClusterView.Node;
 import dev.pharos.server.spi.FormationControl;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.PeerLiveness;
+import dev.pharos.server.spi.RaftRole;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

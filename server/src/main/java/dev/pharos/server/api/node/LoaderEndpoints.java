@@ -4,7 +4,6 @@ import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.model.Fault;
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -17,6 +16,7 @@ import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.api.response.ResultsV1;
 import dev.pharos.server.spi.ClientDirectory.NodeLoad;
+import dev.pharos.server.spi.NodeAddress;
 import java.util.List;
 import java.util.Optional;
 

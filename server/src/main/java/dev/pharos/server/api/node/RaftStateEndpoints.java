@@ -4,8 +4,6 @@ import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import static dev.pharos.server.api.endpoint.CommonParams.REQUIRED_PAGE;
 import static dev.pharos.server.api.endpoint.Field.text;
 
-import dev.pharos.core.model.PeerLiveness;
-import dev.pharos.core.model.RaftRole;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
@@ -20,6 +18,8 @@ import dev.pharos.server.spi.ClusterView.Cluster;
 import dev.pharos.server.spi.ClusterView.Node;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.PeerLiveness;
+import dev.pharos.server.spi.RaftRole;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,13 +2,13 @@ package dev.pharos.server.api.rpc;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.grpc.RequestRefusedException;
 import dev.pharos.server.api.rpc.RpcCall.Answerer;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.ClusterView.Cluster;
 import dev.pharos.server.spi.ClusterView.Node;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
 import java.time.Duration;

@@ -3,14 +3,14 @@ package dev.pharos.server.api.transfer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.core.text.CommaList;
-import dev.pharos.core.text.TextEncoding;
 import dev.pharos.server.api.transfer.FileRemark.Kind;
 import dev.pharos.server.api.transfer.ZipReader.PackedFile;
 import dev.pharos.server.service.config.ConfigImportService.Entry;
 import dev.pharos.server.service.config.ConfigTypes;
+import dev.pharos.server.text.TextEncoding;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;

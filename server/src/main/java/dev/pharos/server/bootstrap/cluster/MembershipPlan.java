@@ -1,10 +1,10 @@
 package dev.pharos.server.bootstrap.cluster;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.server.cluster.SeedListWatcher;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.tls.TlsSettings;
 import java.nio.file.Path;
 import java.util.Optional;

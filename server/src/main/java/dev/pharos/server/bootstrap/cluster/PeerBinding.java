@@ -1,8 +1,8 @@
 package dev.pharos.server.bootstrap.cluster;
 
-import dev.pharos.core.model.NodeAddress;
-import dev.pharos.core.model.SeedNode;
-import dev.pharos.core.model.SeedNodes;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.SeedNode;
+import dev.pharos.server.spi.SeedNodes;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;

@@ -2,10 +2,10 @@ package dev.pharos.server.bootstrap.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.pharos.core.text.ShellWords;
 import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.storage.mysql.RestorePolicy;
+import dev.pharos.server.text.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

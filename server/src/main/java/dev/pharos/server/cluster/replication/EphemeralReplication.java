@@ -2,7 +2,6 @@ package dev.pharos.server.cluster.replication;
 
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.PeerLiveness;
 import dev.pharos.core.naming.EphemeralCommand.Renew;
 import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.replication.Delta;
@@ -25,6 +24,7 @@ import dev.pharos.server.spi.EphemeralCommandLog;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.PeerLink;
 import dev.pharos.server.spi.PeerLink.Topic;
+import dev.pharos.server.spi.PeerLiveness;
 import dev.pharos.server.spi.ReplicatedState;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -1,7 +1,6 @@
 package dev.pharos.server.cluster.replication;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.PeerLiveness;
 import dev.pharos.core.replication.LiveNodes;
 import dev.pharos.core.replication.LiveNodes.Presence;
 import dev.pharos.core.replication.NodeIncarnation;
@@ -9,6 +8,7 @@ import dev.pharos.server.cluster.replication.ReplicationMessages.HeardNode;
 import dev.pharos.server.spi.ClusterView.Cluster;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.PeerLink;
+import dev.pharos.server.spi.PeerLiveness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

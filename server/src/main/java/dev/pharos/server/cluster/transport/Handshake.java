@@ -1,9 +1,9 @@
 package dev.pharos.server.cluster.transport;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.spi.NodeAddress;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package dev.pharos.server.cluster.transport;
 
-import dev.pharos.core.model.NodeAddress;
+import dev.pharos.server.spi.NodeAddress;
 
 /**
  * Address at which another node is expected.

@@ -2,11 +2,11 @@ package dev.pharos.server.api.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.server.api.node.ConnectedClients.Client;
 import dev.pharos.server.api.node.ConnectedClients.ClientInfo;
 import dev.pharos.server.spi.ClientDirectory.NodeLoad;
 import dev.pharos.server.spi.ClientDirectory.Relocation;
+import dev.pharos.server.spi.NodeAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;

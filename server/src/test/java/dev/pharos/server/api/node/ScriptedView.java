@@ -2,11 +2,11 @@ package dev.pharos.server.api.node;
 
 import com.alipay.sofa.jraft.Node;
 import dev.pharos.core.model.Fault;
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.PeerLiveness;
-import dev.pharos.core.model.RaftRole;
 import dev.pharos.server.spi.ClusterView;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.PeerLiveness;
+import dev.pharos.server.spi.RaftRole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

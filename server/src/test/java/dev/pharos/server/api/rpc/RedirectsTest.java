@@ -2,15 +2,15 @@ package dev.pharos.server.api.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.PeerLiveness;
-import dev.pharos.core.model.RaftRole;
 import dev.pharos.server.push.ManualRuntime;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.ClusterView.Cluster;
 import dev.pharos.server.spi.ClusterView.Node;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.PeerLiveness;
+import dev.pharos.server.spi.RaftRole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.replication.NodeIncarnation;
 import dev.pharos.server.bootstrap.ReservedPorts;
@@ -14,6 +13,7 @@ import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.Findings.Finding;
+import dev.pharos.server.spi.NodeAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

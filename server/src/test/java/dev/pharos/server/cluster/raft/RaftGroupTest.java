@@ -8,8 +8,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.Fault;
-import dev.pharos.core.model.RaftRole;
 import dev.pharos.server.cluster.raft.storage.SimDisk;
+import dev.pharos.server.spi.RaftRole;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -12,7 +12,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.model.RaftRole;
+import dev.pharos.server.spi.RaftRole;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.core.model.NodeAddress;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.PeerLink;
 import dev.pharos.server.spi.PeerLink.Topic;
 import io.netty.buffer.ByteBuf;

@@ -1,5 +1,7 @@
-package dev.pharos.core.model;
+package dev.pharos.server.spi;
 
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.pharos.core.text;
+package dev.pharos.server.text;
 
 /**
  * Writes paths and names into commands that messages name, so that the commands work when pasted.

@@ -1,4 +1,4 @@
-package dev.pharos.core.model;
+package dev.pharos.server.spi;
 
 /**
  * Host and HTTP port of a node. It may change; the node's identity is its node id.

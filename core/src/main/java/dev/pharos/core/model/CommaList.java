@@ -1,4 +1,4 @@
-package dev.pharos.core.text;
+package dev.pharos.core.model;
 
 import java.util.Arrays;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.pharos.core.text;
+package dev.pharos.server.text;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

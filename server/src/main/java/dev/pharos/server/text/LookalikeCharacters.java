@@ -1,4 +1,4 @@
-package dev.pharos.core.text;
+package dev.pharos.server.text;
 
 /** Characters that keyboards and editors insert in place of ASCII characters or invisibly. */
 public final class LookalikeCharacters {

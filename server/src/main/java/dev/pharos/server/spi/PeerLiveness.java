@@ -1,4 +1,4 @@
-package dev.pharos.core.model;
+package dev.pharos.server.spi;
 
 /** Liveness of another node, as seen by this one. */
 public enum PeerLiveness {

@@ -1,4 +1,4 @@
-package dev.pharos.core.model;
+package dev.pharos.server.spi;
 
 /** Raft role of a node. */
 public enum RaftRole {

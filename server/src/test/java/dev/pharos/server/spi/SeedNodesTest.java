@@ -1,4 +1,4 @@
-package dev.pharos.core.model;
+package dev.pharos.server.spi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
