@@ -62,6 +62,8 @@
         <google-java-format.version>1.35.0</google-java-format.version>
 
         <!-- JUnit tags that `verify` excludes. `pending` marks tests of missing features. -->
+        <!-- Error Prone reads the tests only with the profile "all": they take it a minute and a half. -->
+        <errorprone.excluded>.*/src/test/java/.*</errorprone.excluded>
         <tests.excluded>all,pending</tests.excluded>
         <tests.included />
         <!-- Tests are too short for optimized code to pay off. -->
@@ -281,6 +283,7 @@
                             <arg>
                                 -Xplugin:ErrorProne
                                 -XepDisableWarningsInGeneratedCode
+                                -XepExcludedPaths:${errorprone.excluded}
                                 -Xep:NullAway:ERROR
                                 -XepOpt:NullAway:AnnotatedPackages=dev.pharos
                                 -XepOpt:NullAway:JSpecifyMode=true
@@ -454,6 +457,7 @@
             <!-- Also tests tagged "all": long ones, and those with special requirements. -->
             <id>all</id>
             <properties>
+                <errorprone.excluded>none</errorprone.excluded>
                 <tests.excluded>pending</tests.excluded>
             </properties>
         </profile>
