@@ -41,10 +41,15 @@ public record LevelGate(MemberLevels members, StateMachines state) {
         return new CommandLog() {
             @Override
             public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
-                Optional<Fault> refusal = refusal(command.declaration().level());
-                return refusal.isPresent()
-                        ? CompletableFuture.failedStage(new FaultException(refusal.get()))
-                        : log.append(command);
+                FeatureLevel level = command.declaration().level();
+                if (level.number() <= state.level().get()) {
+                    return log.append(command);
+                }
+                // A node that has just joined knows the members only after a barrier.
+                return check(level)
+                        .thenCompose(_ -> log.barrier())
+                        .thenCompose(_ -> check(level))
+                        .thenCompose(_ -> log.append(command));
             }
 
             @Override
@@ -57,6 +62,13 @@ public record LevelGate(MemberLevels members, StateMachines state) {
                 log.close();
             }
         };
+    }
+
+    private CompletionStage<Void> check(FeatureLevel level) {
+        Optional<Fault> refusal = refusal(level);
+        return refusal.isPresent()
+                ? CompletableFuture.failedStage(new FaultException(refusal.get()))
+                : CompletableFuture.completedStage(null);
     }
 
     private List<Member> missing(FeatureLevel level) {

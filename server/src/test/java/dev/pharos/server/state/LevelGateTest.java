@@ -1,0 +1,57 @@
+package dev.pharos.server.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.core.access.AccessCommand;
+import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.config.Author;
+import dev.pharos.server.bootstrap.ComponentSettings;
+import dev.pharos.server.cluster.DelayedBarrierLog;
+import dev.pharos.server.cluster.InMemoryCommandLog;
+import dev.pharos.server.cluster.InMemoryHistoryStore;
+import dev.pharos.server.cluster.codec.Subjects;
+import dev.pharos.server.metrics.PushMeter;
+import dev.pharos.server.push.ManualRuntime;
+import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.spi.CommandLog;
+import dev.pharos.server.spi.MemberLevels.Member;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+final class LevelGateTest {
+    private final ManualRuntime runtime = new ManualRuntime();
+    private final StateSettings settings = ComponentSettings.standard().state();
+    private final PushDispatcher dispatcher =
+            new PushDispatcher(runtime, ComponentSettings.standard().push(), PushMeter.fresh());
+    private final StateMachines state =
+            new StateMachines(
+                    new NamingStateMachine(runtime, settings, dispatcher),
+                    new ConfigStateMachine(
+                            runtime, settings, dispatcher, new InMemoryHistoryStore()),
+                    SubjectMachine.of(runtime, settings, Subjects.STANDARD.all()));
+
+    @Test
+    void refusesForAMemberThatTheNodeLearnsOfWhileItCatchesUp() {
+        List<Member> members = new ArrayList<>();
+        CompletableFuture<Void> caughtUp = new CompletableFuture<>();
+        CommandLog log =
+                new DelayedBarrierLog(new InMemoryCommandLog(runtime, state), () -> caughtUp);
+        var command =
+                new AccessCommand.CreateUser("ann", "hash", new Author("nacos", "127.0.0.1"), 1);
+
+        var appended =
+                new LevelGate(() -> members, state)
+                        .guard(log)
+                        .append(command)
+                        .toCompletableFuture();
+        members.add(new Member("b:8848", OptionalInt.of(FeatureLevel.FIRST.number())));
+        caughtUp.complete(null);
+
+        assertThat(appended).isCompletedExceptionally();
+        assertThat(appended.exceptionNow()).hasMessageContaining("b:8848 runs an earlier release");
+        assertThat(state.level()).hasValue(FeatureLevel.FIRST.number());
+    }
+}
