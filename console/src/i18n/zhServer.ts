@@ -23,10 +23,11 @@ const SENTENCES: [RegExp, string][] = [
   [/^create-service service=(.+)$/, '创建服务 $1'],
   [/^update-service service=(.+)$/, '修改服务 $1'],
   [/^remove-service service=(.+)$/, '删除服务 $1'],
-  [/^update-pool service=(.+) pool=(.+)$/, '修改服务 $1 的集群 $2'],
-  [/^amend service=(.+) instance=(.+) enabled=false$/, '下线服务 $1 的实例 $2'],
-  [/^amend service=(.+) instance=(.+) enabled=true$/, '上线服务 $1 的实例 $2'],
-  [/^amend service=(.+) instance=(.+)$/, '修改服务 $1 的实例 $2'],
+  // Stored audit entries may have the second word.
+  [/^update-(?:cluster|pool) service=(.+) (?:cluster|pool)=(.+)$/, '修改服务 $1 的集群 $2'],
+  [/^(?:override|amend) service=(.+) instance=(.+) enabled=false$/, '下线服务 $1 的实例 $2'],
+  [/^(?:override|amend) service=(.+) instance=(.+) enabled=true$/, '上线服务 $1 的实例 $2'],
+  [/^(?:override|amend) service=(.+) instance=(.+)$/, '修改服务 $1 的实例 $2'],
   [
     /^merge-metadata service=(.+) instance=(.+) keys=(\d+)$/,
     '为服务 $1 的实例 $2 设置 $3 项元数据',

@@ -141,7 +141,10 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
         }
     }
 
-    /** Adds an entry to the audit trail, for a change of another kind that has been made. */
+    /**
+     * Adds an entry to the audit trail, for a change of another kind that has been made. The node
+     * appends it for any user, past the check of rights.
+     */
     record RecordChange(String change, Author author, long atMillis) implements AccessCommand {
         @Override
         public Declaration declaration() {

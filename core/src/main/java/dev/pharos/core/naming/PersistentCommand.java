@@ -125,7 +125,8 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
 
         @Override
         public Declaration declaration() {
-            return declare(this, FIRST, TRAIL, "update-pool", () -> " pool=" + cluster.name());
+            return declare(
+                    this, FIRST, TRAIL, "update-cluster", () -> " cluster=" + cluster.name());
         }
     }
 
@@ -148,7 +149,7 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
                     this,
                     FIRST,
                     TRAIL,
-                    "amend",
+                    "override",
                     () -> listed(targets) + changed(override.enabled(), override.weight()));
         }
     }
@@ -177,7 +178,7 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
                     this,
                     FIRST,
                     TRAIL,
-                    "amend",
+                    "override",
                     () -> listed(List.of(target)) + changed(enabled, weight));
         }
     }

@@ -120,7 +120,7 @@ public final class ComponentSettings {
                         settings.of(SettingKeys.HTTP_LINGER)),
                 new HttpLimits.Counts(
                         settings.of(SettingKeys.HTTP_CONNECTIONS_MAX),
-                        settings.of(SettingKeys.HTTP_PARKED_MAX),
+                        settings.of(SettingKeys.HTTP_LONG_POLLS_MAX),
                         settings.of(SettingKeys.HTTP_BLOCKING_MAX)));
     }
 

@@ -721,7 +721,7 @@ public final class SettingKeys {
                     "1..1000000",
                     "Maximum number of open HTTP connections; further ones get an error response"
                             + " and are closed.");
-    public static final SettingKey<Integer> HTTP_PARKED_MAX =
+    public static final SettingKey<Integer> HTTP_LONG_POLLS_MAX =
             HTTP.integer(
                     "pharos.http.long-polls-max",
                     40_000,

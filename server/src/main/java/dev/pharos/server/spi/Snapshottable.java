@@ -34,8 +34,7 @@ public interface Snapshottable {
         public StateSnapshot {
             views = new HashMap<>(views);
             views.entrySet().removeIf(one -> one.getValue().equals(one.getKey().empty()));
-            // Snapshots record only levels above the accounts, which the accounts' release could
-            // not read.
+            // Levels 1 and 2 are not stored, so that a release of level 2 can read the snapshot.
             level =
                     Math.max(
                             level,

@@ -32,7 +32,7 @@ public record AuditEndpoints(AuditService audit) implements Endpoints {
                         .at("/v3/auth/audit")
                         .takes(PAGE)
                         .blocking(this::list),
-                get(USER, "Finds entries of the audit trail")
+                get(USER, "Finds entries of the audit trail (administrators)")
                         .at("/v3/console/ops/audit")
                         .takes(FILTER, PAGE)
                         .blocking(this::find));

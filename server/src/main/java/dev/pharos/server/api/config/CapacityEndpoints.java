@@ -54,7 +54,7 @@ public record CapacityEndpoints(CapacityService capacities) implements Endpoints
                         .at(PATHS)
                         .takes(SUBJECT)
                         .immediate(this::read),
-                post(USER, "Sets limits of a namespace or else of a group")
+                post(USER, "Sets limits of a namespace or else of a group (administrators)")
                         .at(PATHS)
                         .takes(SUBJECT, QUOTA, SIZE, PARTS, PART_SIZE)
                         .async(this::limit));

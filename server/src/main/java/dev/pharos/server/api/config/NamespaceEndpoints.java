@@ -78,17 +78,17 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
                         .alsoFor(ADMIN, ADMIN_PATH)
                         .takes(ANY_ID)
                         .immediate(this::detail),
-                post(USER, "Creates a namespace")
+                post(USER, "Creates a namespace (administrators)")
                         .at(PATHS)
                         .alsoFor(ADMIN, ADMIN_PATH)
                         .takes(NEW_ID, NAME, DESC)
                         .async(this::create),
-                put(USER, "Changes the name and the description of a namespace")
+                put(USER, "Changes the name and the description of a namespace (administrators)")
                         .at(PATHS)
                         .alsoFor(ADMIN, ADMIN_PATH)
                         .takes(ID, NAME, DESC)
                         .async(this::update),
-                delete(USER, "Removes a namespace")
+                delete(USER, "Removes a namespace (administrators)")
                         .at(PATHS)
                         .alsoFor(ADMIN, ADMIN_PATH)
                         .takes(ID)

@@ -63,15 +63,15 @@ public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson fo
                         .when(raw("show").is("all"))
                         .takes(ID)
                         .immediate(this::detail),
-                post(USER, "Creates a namespace")
+                post(USER, "Creates a namespace (administrators)")
                         .at(PATH)
                         .takes(NEW_ID, NAME, DESC)
                         .async(this::create),
-                put(USER, "Changes the name and the description of a namespace")
+                put(USER, "Changes the name and the description of a namespace (administrators)")
                         .at(PATH)
                         .takes(CHANGED_ID, CHANGED_NAME, DESC)
                         .async(this::update),
-                delete(USER, "Removes a namespace")
+                delete(USER, "Removes a namespace (administrators)")
                         .at(PATH)
                         .takes(ID)
                         .async(

@@ -33,7 +33,7 @@ public record GrpcLimits(InboundLimits inbound, OutboundLimits outbound, Timeout
      * @param setupMaxBytes a larger set-up is refused, since its labels are kept as long as the
      *     connection; so is any larger message before it
      * @param pingEveryMin shortest interval of HTTP/2 pings, with and without calls
-     * @param arrivingMaxBytes of all unfinished messages of all connections; a message that exceeds
+     * @param inboundMaxBytes of all unfinished messages of all connections; a message that exceeds
      *     it ends its call, unless it is as small as a set-up
      * @param messageTimeout a message that takes longer to arrive ends its call
      */
@@ -43,7 +43,7 @@ public record GrpcLimits(InboundLimits inbound, OutboundLimits outbound, Timeout
             int resetsMax,
             int setupMaxBytes,
             Duration pingEveryMin,
-            long arrivingMaxBytes,
+            long inboundMaxBytes,
             Duration messageTimeout) {}
 
     /**

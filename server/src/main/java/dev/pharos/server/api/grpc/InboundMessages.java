@@ -62,13 +62,13 @@ final class InboundMessages {
         if (!connection.isSetUp()) {
             String what = "a message before the set-up is larger than " + limits.setupMaxBytes();
             refuse(stream, LoggedReason.BROKEN_SETUP, Status.INVALID_ARGUMENT, what + " bytes");
-        } else if (all > limits.arrivingMaxBytes()) {
+        } else if (all > limits.inboundMaxBytes()) {
             String what = all + " bytes of messages are on their way in, expected at most ";
             refuse(
                     stream,
                     LoggedReason.ARRIVING_FULL,
                     Status.RESOURCE_EXHAUSTED,
-                    what + limits.arrivingMaxBytes() + "; try again in a moment");
+                    what + limits.inboundMaxBytes() + "; try again in a moment");
         }
     }
 

@@ -104,7 +104,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         this.channel = channel;
         this.remote = remote;
         HttpLimits.Sizes sizes = parts.limits().sizes();
-        this.arriving = new HttpLimits.Share(parts.arrivingBytes(), sizes.arrivingMaxBytes());
+        this.arriving = new HttpLimits.Share(parts.arrivingBytes(), sizes.inboundMaxBytes());
         this.unread = new HttpLimits.Share(parts.unreadBytes(), sizes.unreadMaxBytes());
         this.decoder = new RequestDecoder();
         this.writer = new ResponseWriter(channel, parts.largeWrites(), this::continueWriting);
@@ -484,7 +484,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             super.channelRead(context, bytes);
             isBusy = false;
             if (state == State.ARRIVING && !arriving.add(length)) {
-                long max = server.limits().sizes().arrivingMaxBytes();
+                long max = server.limits().sizes().inboundMaxBytes();
                 refuse(
                         HttpResponse.text(
                                 503, new Fault.Busy("bytes of request bodies", max).message()));

@@ -19,13 +19,13 @@ public record HttpLimits(Sizes sizes, Timeouts timeouts, Counts counts) {
      *     allows 512 KiB
      * @param bodyMaxBytes a larger body is refused and the connection closed; percent-encoding may
      *     triple the length of a configuration's content
-     * @param arrivingMaxBytes of all requests together that are arriving or being decoded; small
+     * @param inboundMaxBytes of all requests together that are arriving or being decoded; small
      *     ones are not counted
      * @param unreadMaxBytes of all responses together that clients have not read yet; small and
      *     shared ones are not counted, and a single one of any size is always allowed
      */
     public record Sizes(
-            int headMaxBytes, int bodyMaxBytes, long arrivingMaxBytes, long unreadMaxBytes) {}
+            int headMaxBytes, int bodyMaxBytes, long inboundMaxBytes, long unreadMaxBytes) {}
 
     /**
      * Timeouts.
@@ -41,10 +41,10 @@ public record HttpLimits(Sizes sizes, Timeouts timeouts, Counts counts) {
      * Limits of concurrency.
      *
      * @param connectionsMax a further connection is refused with a message
-     * @param parkedMax calls of {@link Route.Mode#LONG_POLL} routes
+     * @param longPollsMax calls of {@link Route.Mode#LONG_POLL} routes
      * @param blockingMax calls of {@link Route.Mode#BLOCKING} routes
      */
-    public record Counts(int connectionsMax, int parkedMax, int blockingMax) {}
+    public record Counts(int connectionsMax, int longPollsMax, int blockingMax) {}
 
     /**
      * Part that one connection uses of a limit that all connections share. Small amounts are not

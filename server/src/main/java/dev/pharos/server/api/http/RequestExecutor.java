@@ -46,7 +46,7 @@ final class RequestExecutor {
         this.origins = origins;
         this.threads = threads;
         this.counts = counts;
-        this.parked = new Semaphore(counts.parkedMax());
+        this.parked = new Semaphore(counts.longPollsMax());
         this.blocking = new Semaphore(counts.blockingMax());
     }
 
@@ -83,7 +83,7 @@ final class RequestExecutor {
 
     /** Returns the number of parked calls. */
     int parked() {
-        return counts.parkedMax() - parked.availablePermits();
+        return counts.longPollsMax() - parked.availablePermits();
     }
 
     /** Returns the response for an error, in the format of the API that the path belongs to. */
@@ -136,7 +136,7 @@ final class RequestExecutor {
                                 call.onDisconnect(release);
                             });
                 } else {
-                    var fault = new Fault.Busy("long polls", counts.parkedMax());
+                    var fault = new Fault.Busy("long polls", counts.longPollsMax());
                     reply.with(served.route().path(), refusal(call, fault));
                 }
             }

@@ -32,7 +32,8 @@ public record Route(
         NON_BLOCKING,
         /**
          * Like {@link #NON_BLOCKING}, but the response may be held back for long; the number of
-         * such calls is limited. The call's body is released once the handler has returned.
+         * such calls is limited. The call's body and parameters are released once the handler has
+         * returned.
          */
         LONG_POLL,
         /** On a virtual thread of its own; the number of such calls is limited. */

@@ -81,7 +81,7 @@ public record NamingOperatorEndpoints(
                         .at(SWITCHES)
                         .alsoFor(ADMIN, "/v3/admin/ns/ops/switches")
                         .immediate(this::switches),
-                put(USER, "Changes a naming setting; an unknown one changes nothing")
+                put(USER, "Changes a naming setting (administrators), if it is known")
                         .at(SWITCHES)
                         .alsoFor(ADMIN, "/v3/admin/ns/ops/switches")
                         .takes(ENTRY, VALUE, DEBUG)

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * @param levels sets the level of a file, by their names; returns whether both exist
  */
 public record LogLevelEndpoints(BiPredicate<String, String> levels) implements Endpoints {
-    private static final Logger LOG = LoggerFactory.getLogger(LogLevelEndpoints.class);
+
     private static final String SUMMARY = "Sets the level of a log file";
 
     private static final Param<JsonObject> BODY = Field.jsonObject("logName", "logLevel");
@@ -69,11 +69,21 @@ public record LogLevelEndpoints(BiPredicate<String, String> levels) implements E
     /** An unknown file or level is no error, as in Nacos, but is logged. */
     private HttpResponse set(Request request, HttpResponse done) {
         if (!levels.test(request.get(FILE), request.get(LEVEL))) {
-            LOG.warn(
-                    "log level without effect: logName={} logLevel={}",
-                    request.get(FILE),
-                    request.get(LEVEL));
+            logger(request.api())
+                    .warn(
+                            "log level without effect: logName={} logLevel={}",
+                            request.get(FILE),
+                            request.get(LEVEL));
         }
         return done;
+    }
+
+    /** Returns a logger that writes to the log file of an API. */
+    private static Logger logger(Api api) {
+        return switch (api) {
+            case NAMING_V1 -> LoggerFactory.getLogger("dev.pharos.decision.naming");
+            case CONFIG_V1 -> LoggerFactory.getLogger("dev.pharos.decision.config");
+            default -> LoggerFactory.getLogger(LogLevelEndpoints.class);
+        };
     }
 }
