@@ -71,7 +71,7 @@ final class OutboundQueue {
     /** Large pushes that the client has not read completely. */
     private long pushedBytes;
 
-    /** The same on streams that were replaced and have not ended yet. */
+    /** Unread large pushes on streams that were replaced and have not ended yet. */
     private long leftBytes;
 
     private boolean awaitsTurn;

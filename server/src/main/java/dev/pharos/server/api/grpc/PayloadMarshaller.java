@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Converts payloads to bytes and back. Three small messages do not need generated code, and without
  * it the JSON is copied only once in each direction.
  *
- * <p>Source: {@code Payload{metadata=2, body=3}}, {@code MetadataParser{type=3, headers=7,
- * clientIp=8}}, {@code Any{type_url=1, value=2}} of Nacos 2.x and 3.x.
+ * <p>Source: {@code Payload{metadata=2, body=3}}, {@code Metadata{type=3, headers=7, clientIp=8}},
+ * {@code Any{type_url=1, value=2}} of Nacos 2.x and 3.x.
  */
 final class PayloadMarshaller implements MethodDescriptor.Marshaller<Payload> {
     private static final int METADATA = tag(2);

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 /**
  * Parses metadata from one parameter: a JSON object, or {@code key=value,key=value}.
  *
- * <p>Fails: {@code Invalid}. Source: golden 10-naming-v1-instance/md-*; a nested object stays as
- * its JSON, as in Nacos 1.1.3.
+ * <p>Fails: {@code Invalid}. Source: Nacos 1.1 to 3.0; a nested object stays as its JSON, as in
+ * Nacos 1.1.3.
  */
 public final class MetadataParser {
     private static final String EXPECTED =

@@ -26,9 +26,9 @@ import java.util.function.Function;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Sends datagrams that the receiver acknowledges to the same socket. One that is not acknowledged
- * in time is sent once more, then given up. Acknowledgements are matched by the number of their
- * packet alone: behind a NAT they come from another address than the packet was sent to.
+ * Sends datagrams that the receiver acknowledges to the same socket. A datagram that is not
+ * acknowledged in time is sent once more, then given up. Acknowledgements are matched by the number
+ * of their packet alone: behind a NAT they come from another address than the packet was sent to.
  *
  * <p>Thread: any; never blocks.
  */

@@ -2,7 +2,7 @@
  * Listening sockets, event loops and the UDP sender that all protocol engines share.
  *
  * <p>HTTP and gRPC share a few event-loop threads, so nothing that runs on them may block. Source
- * of the UDP push: Nacos 1.x (golden 15-naming-v1-udp).
+ * of the UDP push: Nacos 1.x.
  */
 @NullMarked
 package dev.pharos.server.api.net;

@@ -82,7 +82,7 @@ final class ReplicationMessages {
      * Piece of a state.
      *
      * @param next position of the next piece; absent for the last one
-     * @param versions those of the whole state, like {@code order}
+     * @param versions version vector of the whole state; {@code order} is of the whole state too
      */
     record Piece(
             long copy,

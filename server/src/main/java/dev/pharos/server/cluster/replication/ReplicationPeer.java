@@ -134,9 +134,9 @@ final class ReplicationPeer {
     }
 
     /**
-     * Returns whether the other node's state should be requested. That is so if writes are missing
-     * here for longer than their delivery takes, or if both have seen the same writes and yet
-     * differ. Order: once per comparison.
+     * Returns whether the other node's state should be requested: if writes are missing here for
+     * longer than their delivery takes, or if both have seen the same writes and yet differ. Order:
+     * once per comparison.
      */
     boolean isAhead(Digest mine, Digest theirs) {
         boolean same = mine.versions().hasSameWrites(theirs.versions());

@@ -162,8 +162,8 @@ final class PeerConnector {
     }
 
     /**
-     * Looks up the target's host name before each attempt, as its address may change. That may
-     * block.
+     * Looks up the target's host name before each attempt, as its address may change. The lookup
+     * may block.
      */
     private void resolve() {
         waiting = false;

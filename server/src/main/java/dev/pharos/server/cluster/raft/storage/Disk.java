@@ -13,11 +13,11 @@ import java.util.List;
 public interface Disk {
     Path folder();
 
-    /** Returns the names of all files, in no order. That these files exist is durable on return. */
+    /** Returns the names of all files, in no order. Their existence is durable on return. */
     List<String> names() throws IOException;
 
     /**
-     * Opens a file, and creates it if it does not exist. That it exists is not durable yet.
+     * Opens a file, and creates it if it does not exist. The file's existence is not durable yet.
      *
      * @throws LogException.Full if there is no disk space to create it
      */
