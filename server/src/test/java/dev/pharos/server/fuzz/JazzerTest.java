@@ -23,9 +23,10 @@ final class JazzerTest {
     private static final long SEED = Long.getLong("seed", 1);
     private static final int CASES = Integer.getInteger("cases", 30_000);
 
-    /** Ends the search early on a slow machine. */
-    private static final int SECONDS_MAX = Math.max(30, CASES / 1_000);
-
+    /**
+     * Bounds the search together with the count. A limit of wall time would end it before its first
+     * case on a busy machine.
+     */
     private static final int HANG_SECONDS = 120;
 
     @TestFactory
@@ -52,7 +53,9 @@ final class JazzerTest {
             String output = Files.readString(log, ISO_8859_1);
             String finding = output.substring(Math.max(0, output.indexOf("== Java Exception")));
             assertThat(status).as("%s:%n%s", log, finding).isZero();
-            assertThat(output).as("coverage guides the search").containsPattern("DONE +cov: [1-9]");
+            assertThat(output)
+                    .as("all cases have run, guided by coverage")
+                    .containsPattern("#" + CASES + "\\s+DONE +cov: [1-9]");
         } finally {
             jazzer.destroyForcibly();
         }
@@ -78,7 +81,6 @@ final class JazzerTest {
                 "--disabled_hooks=com.code_intelligence.jazzer.sanitizers.RegexInjection",
                 "-seed=" + SEED,
                 "-runs=" + CASES,
-                "-max_total_time=" + SECONDS_MAX,
                 "-timeout=" + HANG_SECONDS,
                 corpus.toString());
     }

@@ -64,7 +64,10 @@ final class Mutations {
         do {
             input = changed(input);
         } while (random.nextBoolean());
-        return random.nextInt(20) == 0 ? stretched(input) : input;
+        int width = random.nextBoolean() ? 1 : 1 + random.nextInt(24);
+        return random.nextInt(25) == 0
+                ? stretched(input, random.nextInt(input.length + 1), width, "")
+                : input;
     }
 
     private byte[] changed(byte[] input) {
@@ -81,15 +84,14 @@ final class Mutations {
         };
     }
 
-    /** Repeats a few bytes in their place. */
-    private byte[] stretched(byte[] input) {
-        int at = random.nextInt(input.length + 1);
-        int width = Math.min(input.length - at, random.nextBoolean() ? 1 : 1 + random.nextInt(24));
+    /** Repeats a few bytes in their place, and adds {@code end} behind them. */
+    static byte[] stretched(byte[] input, int at, int wanted, String end) {
+        int width = Math.min(input.length - at, wanted);
         byte[] run = new byte[width == 0 ? 0 : LONG_BYTES / width * width];
         for (int i = 0; i < run.length; i++) {
             run[i] = input[at + i % width];
         }
-        return spliced(input, at, 0, run);
+        return spliced(spliced(input, at, 0, end.getBytes(UTF_8)), at, 0, run);
     }
 
     private byte[] number() {

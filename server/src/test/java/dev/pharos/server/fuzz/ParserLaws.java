@@ -1,6 +1,8 @@
 package dev.pharos.server.fuzz;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pharos.core.model.FaultException;
@@ -12,6 +14,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class ParserLaws {
     private static final int CASES =
             Integer.getInteger("cases", Long.getLong("seed") == null ? 1_000 : 1);
+    private static final int SAMPLES_STRETCHED = 4;
+    private static final int PLACES_STRETCHED = 400;
     private static final long FIRST_SEED = Long.getLong("seed", 1);
 
     @TestFactory
@@ -40,6 +45,30 @@ final class ParserLaws {
             } catch (AssertionError | VirtualMachineError broken) {
                 throw new AssertionError(
                         "repeat with -Dparser=" + parser + " -Dseed=" + seed, broken);
+            }
+        }
+    }
+
+    /**
+     * A regular expression that backtracks shows only at the right place, and before a mismatch.
+     */
+    @TestFactory
+    @Tag("all")
+    Stream<DynamicTest> takesALongRunAtEveryPlace(@TempDir Path folder) throws IOException {
+        return DynamicTest.stream(Parsers.selected(folder), Parser::name, ParserLaws::stretch);
+    }
+
+    private static void stretch(Parser parser) {
+        for (byte[] sample : parser.samples().stream().limit(SAMPLES_STRETCHED).toList()) {
+            for (int at = 0; at < Math.min(sample.length, PLACES_STRETCHED); at++) {
+                for (int width = 1; width <= 2; width++) {
+                    byte[] input = Mutations.stretched(sample, at, width, "!");
+                    assertThatCode(() -> parser.check(input))
+                            .as(
+                                    "%d bytes repeated at %d of %s",
+                                    width, at, new String(sample, UTF_8))
+                            .doesNotThrowAnyException();
+                }
             }
         }
     }
