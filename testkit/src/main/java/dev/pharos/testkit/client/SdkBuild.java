@@ -20,6 +20,7 @@ final class SdkBuild {
     private static final SdkBuild PYTHON_SYNC = python("nacos-2.0");
     private static final SdkBuild PYTHON_ASYNC = python("nacos-3.2");
     private static final SdkBuild RUFF = python("ruff");
+    private static final SdkBuild SCHEMATHESIS = python("schemathesis-4");
     private static final SdkBuild GO =
             new SdkBuild(
                     new Installation("go", "."),
@@ -105,6 +106,11 @@ final class SdkBuild {
     /** Returns the linter of the Python drivers. */
     static SdkBuild ruff() {
         return RUFF;
+    }
+
+    /** Returns Schemathesis, which derives requests from an OpenAPI document. */
+    static SdkBuild schemathesis() {
+        return SCHEMATHESIS;
     }
 
     /** Returns both generations of the Go SDK. */
