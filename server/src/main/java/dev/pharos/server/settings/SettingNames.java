@@ -1,5 +1,6 @@
 package dev.pharos.server.settings;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -109,10 +110,17 @@ final class SettingNames {
         String best = "";
         int least = Math.min(DISTANCE_MAX, written.length() / 5) + 1;
         for (SettingKey<?> key : SettingKeys.all()) {
-            int distance = distance(form.apply(written), form.apply(key.name()));
-            if (distance < least) {
-                least = distance;
-                best = key.name();
+            List<String> names = new ArrayList<>(List.of(key.name()));
+            // A misspelt former key of Pharos must be noticed too.
+            key.otherNames().stream()
+                    .filter(name -> name.startsWith("pharos."))
+                    .forEach(names::add);
+            for (String name : names) {
+                int distance = distance(form.apply(written), form.apply(name));
+                if (distance < least) {
+                    least = distance;
+                    best = key.name();
+                }
             }
         }
         return best.isEmpty() ? Optional.empty() : Optional.of(best);

@@ -198,7 +198,10 @@ final class DistributionTest {
                 .anyMatch(line -> line.contains("cluster.conf lists nodes but is ignored"));
         assertThat(result.text()).contains("/custom");
 
-        refused(home, standalone(Map.of("PHAROS_REGISTRY_SWEP", "1s")), "PHAROS_REGISTRY_SWEEP?");
+        refused(
+                home,
+                standalone(Map.of("PHAROS_REGISTRY_SWEP", "1s")),
+                "PHAROS_REGISTRY_EXPIRY_CHECK_INTERVAL?");
         refused(home, standalone(Map.of("FUNCTION_MODE", "foo")), "function mode foo (expected: ");
     }
 
