@@ -67,7 +67,7 @@
         <tests.excluded>all,pending</tests.excluded>
         <tests.included />
         <!-- Tests are too short for optimized code to pay off. -->
-        <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
+        <tests.compiler>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3</tests.compiler>
     </properties>
 
     <dependencyManagement>
