@@ -31,7 +31,8 @@ public enum Api {
     /** Returns the family of a path without the context path. */
     public static Api of(String path) {
         for (Api api : values()) {
-            if ((path + "/").startsWith(api.prefix + "/")) {
+            int end = api.prefix.length();
+            if (path.startsWith(api.prefix) && (path.length() == end || path.charAt(end) == '/')) {
                 return api;
             }
         }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** One method on one path, with the endpoints that answer there; most have one. */
 public final class Operation {
@@ -22,17 +23,28 @@ public final class Operation {
     private final List<Variant> variants = new ArrayList<>();
 
     /** An endpoint at this path, with the steps that read its condition and its parameters. */
-    public static final class Variant {
+    public final class Variant {
         private final Endpoint endpoint;
-        private final List<Param.Step> condition;
-        private final List<Param.Step> params;
 
-        private Variant(Endpoint endpoint, Api api, List<Param<?>> common) {
-            List<Param<?>> all = new ArrayList<>(endpoint.params());
-            all.addAll(common);
+        /** Made at the first call, so that a start does not pay for hundreds of unused paths. */
+        private volatile @Nullable Steps steps;
+
+        private Variant(Endpoint endpoint) {
             this.endpoint = endpoint;
-            this.condition = Param.steps(api, List.copyOf(endpoint.selector().stream().toList()));
-            this.params = Param.steps(api, all);
+        }
+
+        private Steps steps() {
+            Steps known = steps;
+            if (known == null) {
+                List<Param<?>> all = new ArrayList<>(endpoint.params());
+                if (LinearizableReads.isOffered(api, method())) {
+                    all.add(LinearizableReads.CONSISTENCY);
+                }
+                List<Param<?>> condition = List.copyOf(endpoint.selector().stream().toList());
+                known = new Steps(Param.steps(api, condition), Param.steps(api, all));
+                steps = known;
+            }
+            return known;
         }
 
         public Endpoint endpoint() {
@@ -41,17 +53,19 @@ public final class Operation {
 
         /** Returns the fields that choose this endpoint; none for the last one of its path. */
         public List<FieldSpec> condition() {
-            return fields(condition);
+            return fields(steps().condition());
         }
 
         public List<FieldSpec> fields() {
-            return fields(params);
+            return fields(steps().params());
         }
 
         private static List<FieldSpec> fields(List<Param.Step> steps) {
             return steps.stream().flatMap(step -> step.field().stream()).toList();
         }
     }
+
+    private record Steps(List<Param.Step> condition, List<Param.Step> params) {}
 
     private Operation(String subject, Endpoint.Location location, Route.Mode mode) {
         this.subject = subject;
@@ -81,23 +95,19 @@ public final class Operation {
         }
         for (Operation operation : operations.values()) {
             operation.require(
-                    operation.variants.getLast().condition.isEmpty(),
+                    operation.variants.getLast().endpoint.selector().isEmpty(),
                     "one endpoint without a condition");
         }
         return List.copyOf(operations.values());
     }
 
     private void add(Endpoint endpoint, Endpoint.Location at) {
-        boolean hasLast = !variants.isEmpty() && variants.getLast().condition.isEmpty();
+        boolean hasLast = !variants.isEmpty() && variants.getLast().endpoint.selector().isEmpty();
         require(!hasLast || endpoint.selector().isPresent(), "one endpoint without a condition");
         require(
                 at.access() == location.access() && endpoint.mode() == mode,
                 "the same access and mode for all its endpoints");
-        List<Param<?>> common =
-                LinearizableReads.isOffered(api, method())
-                        ? List.of(LinearizableReads.CONSISTENCY)
-                        : List.of();
-        variants.add(variants.size() - (hasLast ? 1 : 0), new Variant(endpoint, api, common));
+        variants.add(variants.size() - (hasLast ? 1 : 0), new Variant(endpoint));
     }
 
     private void require(boolean holds, String needed) {
@@ -147,11 +157,14 @@ public final class Operation {
         for (Variant variant : variants) {
             Optional<Param<Boolean>> selector = variant.endpoint.selector();
             if (selector.isPresent()
-                    && new Request(call, api, route, variant.condition).get(selector.get())) {
+                    && new Request(call, api, route, variant.steps().condition())
+                            .get(selector.get())) {
                 chosen = variant;
                 break;
             }
         }
-        return chosen.endpoint.handler().apply(new Request(call, api, route, chosen.params));
+        return chosen.endpoint
+                .handler()
+                .apply(new Request(call, api, route, chosen.steps().params()));
     }
 }
