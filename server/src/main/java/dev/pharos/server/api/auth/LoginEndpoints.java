@@ -43,7 +43,8 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, boole
         implements Endpoints {
     private static final int NO_LOGIN_SECONDS = 18_000;
 
-    private static final Param<Optional<String>> PASSWORD = exact("password").optional();
+    private static final Param<Optional<String>> PASSWORD =
+            exact("password").about("required, but for clients that need no login").optional();
     private static final Param<String> OLD_PASSWORD = exact("oldPassword").required();
 
     @Override

@@ -39,6 +39,7 @@ public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson fo
 
     private static final Param<String> ID = raw("namespaceId").required();
     private static final Param<Optional<String>> NEW_ID = raw("customNamespaceId").optional();
+    private static final Param<Optional<String>> CHECKED_ID = raw("customNamespaceId").expected();
     private static final Param<String> NAME = raw("namespaceName").required();
     private static final Param<Namespace> CHANGED_ID =
             raw("namespace").as(Namespace::of).required();
@@ -52,10 +53,10 @@ public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson fo
                 get(USER, "Tells whether a namespace exists")
                         .at(PATH)
                         .when(raw("checkNamespaceIdExist").is("true"))
-                        .takes(NEW_ID)
+                        .takes(CHECKED_ID)
                         .immediate(
                                 request ->
-                                        request.get(NEW_ID)
+                                        request.get(CHECKED_ID)
                                                 .map(this::exists)
                                                 .orElseGet(this::list)),
                 get(USER, "Shows a namespace")

@@ -305,6 +305,11 @@ public final class Field<T> {
         return param(false, null, this::read);
     }
 
+    /** Ends as a value that must be there, but whose absence the handler answers in its own way. */
+    public Param<Optional<T>> expected() {
+        return param(true, null, this::read);
+    }
+
     /** Ends with the value that an absent field has. */
     public Param<T> or(T fallback) {
         return param(false, fallback, request -> read(request).orElse(fallback));

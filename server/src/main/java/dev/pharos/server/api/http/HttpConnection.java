@@ -487,7 +487,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                 long max = server.limits().sizes().inboundMaxBytes();
                 refuse(
                         HttpResponse.text(
-                                503, new Fault.Busy("bytes of request bodies", max).message()));
+                                503,
+                                new Fault.Busy("the buffer for request bodies", max).message()));
             }
             updateAutoRead();
         }

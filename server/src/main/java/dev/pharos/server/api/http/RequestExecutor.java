@@ -136,7 +136,7 @@ final class RequestExecutor {
                                 call.onDisconnect(release);
                             });
                 } else {
-                    var fault = new Fault.Busy("long polls", counts.longPollsMax());
+                    var fault = new Fault.Busy("the list of long polls", counts.longPollsMax());
                     reply.with(served.route().path(), refusal(call, fault));
                 }
             }

@@ -123,7 +123,7 @@ public final class Json {
     private static @Nullable Object tree(Source source, boolean isAll) {
         try (JsonParser parser = source.open()) {
             if (parser.nextToken() == null) {
-                throw new InvalidJsonException("it is empty");
+                throw new InvalidJsonException("the JSON text is empty");
             }
             Object value = new Json(parser).value();
             if (isAll && parser.nextToken() != null) {

@@ -56,7 +56,7 @@ public record HeartbeatEndpoints(InstanceService instances, NamingSettingsServic
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                put(USER, "Renews an ephemeral instance")
+                put(USER, "Renews an ephemeral instance; v2 needs groupName@@serviceName")
                         .at("/v1/ns/instance/beat", "/v2/ns/instance/beat")
                         .takes(GROUPED_SERVICE, BEAT, BEAT_IP, BEAT_PORT, CLUSTER_V1)
                         .async(this::beat),

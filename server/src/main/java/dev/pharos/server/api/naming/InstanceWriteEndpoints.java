@@ -94,7 +94,7 @@ public record InstanceWriteEndpoints(
                                         Responses.ok(
                                                 r,
                                                 instances.adjust(r.caller(), r.get(ADJUSTMENT)))),
-                patch(USER, "Changes weight, metadata and whether an instance is enabled")
+                patch(USER, "Changes an instance; the service is groupName@@serviceName")
                         .at("/v2/ns/instance")
                         .takes(
                                 PATCH_ENABLED,

@@ -125,7 +125,7 @@ public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
 
     /** Returns a parameter that must be there; before v3 the handler refuses its absence. */
     private static <T> Param<Optional<T>> needed(Field<T> field) {
-        return field.optional().in(Api.ADMIN_V3, field.required().map(Optional::of));
+        return field.expected().in(Api.ADMIN_V3, field.required().map(Optional::of));
     }
 
     private static HttpResponse missing(String field, String expected) {

@@ -43,7 +43,10 @@ public record RaftEndpoints(ClusterView view, RaftControl control) implements En
                     "lock_acquire_service_v2");
 
     private static final Param<String> COMMAND =
-            textOrJson("command").known("transferLeader", "doSnapshot").or("");
+            textOrJson("command")
+                    .known("transferLeader", "doSnapshot")
+                    .expected()
+                    .map(sent -> sent.orElse(""));
     private static final Param<String> GROUP = textOrJson("groupId").or("pharos");
     private static final Param<Optional<String>> NODE =
             textOrJson("value").about("ip:port of a node").optional();
