@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.net.NoRouteToHostException;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
@@ -36,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * newer client.
  */
 public final class NodeClient {
+    private static final String CLIENT_CERTIFICATE =
+            "if it requires a certificate: --cert FILE, and --key FILE";
     private static final int PAGE = 500;
     private static final int CONNECT_MILLIS = 3_000;
     private static final int READ_MILLIS = 30_000;
@@ -305,10 +309,18 @@ public final class NodeClient {
             return new IOException("no agreement on TLS with " + base + ": " + refusal(e));
         }
         String reason = e instanceof UnknownHostException ? "unknown host " : "";
-        String remedy =
-                e instanceof SocketException && !(e instanceof ConnectException) && !isEncrypted()
-                        ? " (it may need https://; "
-                        : " (";
+        boolean isBroken =
+                !(e instanceof ConnectException
+                        || e instanceof NoRouteToHostException
+                        || e instanceof UnknownHostException
+                        || e instanceof SocketTimeoutException);
+        String remedy = " (";
+        if (isBroken && isEncrypted()) {
+            // A node that refuses a client may close the connection before its alert is read.
+            remedy += CLIENT_CERTIFICATE + "; else ";
+        } else if (isBroken && e instanceof SocketException) {
+            remedy += "it may need https://; ";
+        }
         return new UnreachableException(
                 "no node answers at "
                         + base
@@ -341,7 +353,7 @@ public final class NodeClient {
             reason = "its certificate is not trusted";
             remedy = "expected: the certificates that have signed it, in --cacert FILE";
         } else if (reason.contains("fatal alert")) {
-            remedy = "if it requires a certificate: --cert FILE, and --key FILE";
+            remedy = CLIENT_CERTIFICATE;
         } else if (reason.contains("plaintext") || reason.contains("unrecognized SSL message")) {
             remedy = "without TLS: http://";
         } else {

@@ -1,0 +1,35 @@
+package dev.pharos.server.cli.client;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class NodeClientTest {
+    /** A node that refuses a client may close the connection before its alert is read. */
+    @Test
+    void namesTheClientCertificateWhenAnEncryptedConnectionBreaks() throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"))) {
+            Thread.startVirtualThread(() -> resetAll(server));
+            NodeClient client = new NodeClient("https://127.0.0.1:" + server.getLocalPort());
+
+            assertThatThrownBy(() -> client.find("/", Map.of()))
+                    .hasMessageContaining("requires a certificate: --cert FILE");
+        }
+    }
+
+    private static void resetAll(ServerSocket server) {
+        while (!server.isClosed()) {
+            try (Socket connection = server.accept()) {
+                connection.setSoLinger(true, 0);
+                var _ = connection.getInputStream().read();
+            } catch (IOException _) {
+                // The test has closed the server.
+            }
+        }
+    }
+}
