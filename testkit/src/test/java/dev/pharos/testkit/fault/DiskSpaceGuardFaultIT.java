@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.testkit.cluster.CliProcess;
 import dev.pharos.testkit.cluster.NodeProcess;
 import java.nio.file.Path;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -103,25 +104,37 @@ final class DiskSpaceGuardFaultIT {
             int made = 0;
             int failed = 0;
             for (int pages = 0; made < 3; pages++) {
-                // Publishes something new, since a snapshot without changes is skipped; this also
-                // lets the log allocate space.
-                assertThat(calls.publish("k", CONTENT + pages)).isTrue();
-                disk.leave(pages);
-                String answer = calls.post(BACKUP);
+                String answer = backUpWithFreePages(disk, calls, pages);
                 if (answer.contains("the snapshot failed")) {
                     failed++;
                 } else {
                     assertThat(answer).startsWith("PHAROSBK");
                     made++;
                 }
-                disk.makeRoom();
-                awaitWrites(calls);
             }
             assertThat(failed).as("pages that a snapshot takes").isGreaterThan(2);
             node.kill();
             node.restart();
             assertThat(calls.read("after")).isEqualTo("it");
         }
+    }
+
+    /** Tries again if the node notices the full disk first, and so begins no snapshot. */
+    private static String backUpWithFreePages(SmallDisk disk, ConfigCalls calls, int pages) {
+        Callable<String> attempt =
+                () -> {
+                    // Publishes something new, since a snapshot without changes is skipped; this
+                    // also lets
+                    // the log allocate space.
+                    assertThat(calls.publish("k", CONTENT + System.nanoTime())).isTrue();
+                    disk.leave(pages);
+                    String answer = calls.post(BACKUP);
+                    disk.makeRoom();
+                    awaitWrites(calls);
+                    return answer;
+                };
+        return await().pollInSameThread()
+                .until(attempt, answer -> !answer.startsWith("no space left for "));
     }
 
     private static void awaitWrites(ConfigCalls calls) {
