@@ -61,13 +61,13 @@
         <nullaway.version>0.13.8</nullaway.version>
         <google-java-format.version>1.35.0</google-java-format.version>
 
-        <!-- Error Prone reads the tests only with the profile "all": they take it a minute and a half. -->
+        <!-- Error Prone reads the tests only with the profile "all", as the compiler delays every run. -->
         <errorprone.excluded>.*/src/test/java/.*</errorprone.excluded>
         <!-- JUnit tags that `verify` excludes. `pending` marks tests of missing features. -->
         <tests.excluded>all,pending</tests.excluded>
         <tests.included />
         <!-- Tests are too short for optimized code to pay off. -->
-        <tests.compiler>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3</tests.compiler>
+        <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     </properties>
 
     <dependencyManagement>

@@ -1,6 +1,5 @@
 package dev.pharos.testkit.client;
 
-import dev.pharos.testkit.cluster.ShortLivedJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -195,8 +194,7 @@ public enum ClientRelease {
         }
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-Xmx64m", "-XX:+UseSerialGC"));
-        command.addAll(ShortLivedJvm.FLAGS);
+        command.addAll(List.of("-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         command.addAll(List.of("-XX:-UsePerfData", "--sun-misc-unsafe-memory-access=allow"));
         command.add("--enable-native-access=ALL-UNNAMED");
         command.add("-Duser.home=" + home);

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -22,18 +21,16 @@ import org.awaitility.core.ConditionTimeoutException;
  * <p>Its output goes to {@code node.log} in its folder, whose end is part of each failure message.
  */
 public final class NodeProcess implements AutoCloseable {
-
+    /** Test processes do not live long enough to gain from the second compiler. */
     static final List<String> FLAGS =
-            Stream.concat(
-                            ShortLivedJvm.FLAGS.stream(),
-                            Stream.of(
-                                    "-Xmx256m",
-                                    "-XX:+UseSerialGC",
-                                    "-XX:-UsePerfData",
-                                    "--enable-native-access=ALL-UNNAMED",
-                                    "--sun-misc-unsafe-memory-access=allow",
-                                    "-Dio.netty.jfr.enabled=false"))
-                    .toList();
+            List.of(
+                    "-Xmx256m",
+                    "-XX:+UseSerialGC",
+                    "-XX:TieredStopAtLevel=1",
+                    "-XX:-UsePerfData",
+                    "--enable-native-access=ALL-UNNAMED",
+                    "--sun-misc-unsafe-memory-access=allow",
+                    "-Dio.netty.jfr.enabled=false");
 
     /** Eight nodes that start at once on two busy cores have taken more than 30 s. */
     private static final Duration READY = Duration.ofMinutes(5);
