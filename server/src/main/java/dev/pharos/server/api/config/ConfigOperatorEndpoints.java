@@ -31,9 +31,9 @@ public final class ConfigOperatorEndpoints implements Endpoints {
     /** Name of the first of three parameters that is absent. */
     private static final Param<Optional<String>> MISSING =
             Param.of(
-                    text("dataId").expected(),
-                    text("groupName").expected(),
-                    text("ip").expected(),
+                    text("dataId").requiredByHandler(),
+                    text("groupName").requiredByHandler(),
+                    text("ip").requiredByHandler(),
                     ConfigOperatorEndpoints::missing);
 
     @Override

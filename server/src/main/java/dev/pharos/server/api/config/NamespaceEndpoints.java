@@ -9,7 +9,6 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.model.AllowedCharacters;
 import dev.pharos.core.model.Fault;
-import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Endpoint;
@@ -108,14 +107,7 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
     }
 
     private HttpResponse detail(Request request) {
-        String id = request.get(ANY_ID);
-        NamespaceDefinition found =
-                namespaces
-                        .findAny(Namespace.of(id))
-                        .orElseThrow(
-                                () ->
-                                        new FaultException(
-                                                new Fault.NotFound(Fault.Topic.NAMESPACE, id)));
+        NamespaceDefinition found = namespaces.get(request.get(ANY_ID));
         return Results.object(json -> write(request, json, found));
     }
 

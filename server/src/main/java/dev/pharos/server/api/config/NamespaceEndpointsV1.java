@@ -7,7 +7,6 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.model.AllowedCharacters;
 import dev.pharos.core.model.Fault;
-import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -39,7 +38,8 @@ public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson fo
 
     private static final Param<String> ID = raw("namespaceId").required();
     private static final Param<Optional<String>> NEW_ID = raw("customNamespaceId").optional();
-    private static final Param<Optional<String>> CHECKED_ID = raw("customNamespaceId").expected();
+    private static final Param<Optional<String>> CHECKED_ID =
+            raw("customNamespaceId").requiredByHandler();
     private static final Param<String> NAME = raw("namespaceName").required();
     private static final Param<Namespace> CHANGED_ID =
             raw("namespace").as(Namespace::of).required();
@@ -97,13 +97,7 @@ public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson fo
     /** Asked for by an empty id, the public namespace keeps it, also in 3.0.3. */
     private HttpResponse detail(Request request) {
         String id = request.get(ID);
-        NamespaceDefinition found =
-                namespaces
-                        .findAny(Namespace.of(id))
-                        .orElseThrow(
-                                () ->
-                                        new FaultException(
-                                                new Fault.NotFound(Fault.Topic.NAMESPACE, id)));
+        NamespaceDefinition found = namespaces.get(id);
         return Responses.object(
                 request, json -> write(json, found, id.isEmpty() ? NamespaceJson.OF_2X : format));
     }

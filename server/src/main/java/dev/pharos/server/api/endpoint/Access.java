@@ -1,6 +1,6 @@
 package dev.pharos.server.api.endpoint;
 
-/** Who may call an endpoint, where its API has logins switched on. */
+/** Callers that an endpoint admits, where its API has logins switched on. */
 public enum Access {
     /** Anyone, also before a login. */
     ANYONE,

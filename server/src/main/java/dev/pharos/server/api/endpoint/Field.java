@@ -306,7 +306,7 @@ public final class Field<T> {
     }
 
     /** Ends as a value that must be there, but whose absence the handler answers in its own way. */
-    public Param<Optional<T>> expected() {
+    public Param<Optional<T>> requiredByHandler() {
         return param(true, null, this::read);
     }
 

@@ -26,10 +26,6 @@ public final class ConfigJson {
 
     private ConfigJson() {}
 
-    public static <T> byte[] page(Page<T> page, BiConsumer<JsonWriter, T> item) {
-        return JsonWriter.object(json -> pageMembers(json, page, item));
-    }
-
     /** Writes the members of a page. */
     public static <T> void pageMembers(
             JsonWriter json, Page<T> page, BiConsumer<JsonWriter, T> item) {

@@ -37,7 +37,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
     private static final Param<McpService.Reference> SERVER =
             Param.of(ID, NAME, NAMESPACE, McpEndpoints::reference);
     private static final Param<Optional<String>> VERSION = text("version").optional();
-    private static final Param<Boolean> WILDCARDS = text("search").is("blur");
+    private static final Param<Boolean> IS_PATTERN = text("search").is("blur");
     private static final Param<Boolean> LATEST = text("latest").flag().or(true);
 
     private static final Param<JsonObject> SPECIFICATION = json("serverSpecification").required();
@@ -60,7 +60,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
         return List.of(
                 get(USER, "Finds MCP servers")
                         .at("/v3/admin/ai/mcp/list", "/v3/console/ai/mcp/list")
-                        .takes(NAME, WILDCARDS, NAMESPACE, PAGE)
+                        .takes(NAME, IS_PATTERN, NAMESPACE, PAGE)
                         .blocking(this::list),
                 get(USER, "Shows a version of an MCP server, by its id or name")
                         .at(PATHS)
@@ -103,7 +103,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
     private HttpResponse list(Request request) {
         String name = request.get(NAME).orElse("");
         Predicate<String> names =
-                request.get(WILDCARDS) || name.isEmpty()
+                request.get(IS_PATTERN) || name.isEmpty()
                         ? new NameExpression("mcpName", name)
                         : name::equals;
         List<McpServer> found = servers.servers(request.caller(), request.get(NAMESPACE), names);

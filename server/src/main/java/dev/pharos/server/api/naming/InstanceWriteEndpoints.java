@@ -48,7 +48,7 @@ public record InstanceWriteEndpoints(
                     .in(NAMING_V1, text("healthy").formerly("valid").flag().required());
 
     /** Source: Nacos 2.5.1 refuses to deregister in v1 if weight or metadata are malformed. */
-    private static final Param<Boolean> UNUSED =
+    private static final Param<Boolean> CHECKED_IN_V1 =
             Param.of(_ -> true).in(NAMING_V1, Param.of(_ -> true, WEIGHT, METADATA));
 
     private static final Param<Optional<String>> PATCH_CLUSTER = text("cluster").optional();
@@ -75,7 +75,7 @@ public record InstanceWriteEndpoints(
                                 "/v2/ns/instance",
                                 "/v3/admin/ns/instance",
                                 "/v3/client/ns/instance")
-                        .takes(SERVICE, ADDRESS, EPHEMERAL, UNUSED)
+                        .takes(SERVICE, ADDRESS, EPHEMERAL, CHECKED_IN_V1)
                         .async(this::deregister),
                 put(USER, "Changes all properties of an instance")
                         .at(

@@ -23,8 +23,8 @@ import java.util.Optional;
 /** Shows the gRPC clients, and asks some to reconnect elsewhere. Source: Nacos 2.5.1 and 3.0.3. */
 public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
     private static final Param<Optional<Integer>> COUNT =
-            needed(text("count").about("how many clients may stay").integer());
-    private static final Param<Optional<String>> CONNECTION = needed(text("connectionId"));
+            requiredField(text("count").about("how many clients may stay").integer());
+    private static final Param<Optional<String>> CONNECTION = requiredField(text("connectionId"));
     private static final Param<Optional<NodeAddress>> TARGET =
             text("redirectAddress").about("ip:port").as(ConnectedClients::address).optional();
 
@@ -124,8 +124,8 @@ public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
     }
 
     /** Returns a parameter that must be there; before v3 the handler refuses its absence. */
-    private static <T> Param<Optional<T>> needed(Field<T> field) {
-        return field.expected().in(Api.ADMIN_V3, field.required().map(Optional::of));
+    private static <T> Param<Optional<T>> requiredField(Field<T> field) {
+        return field.requiredByHandler().in(Api.ADMIN_V3, field.required().map(Optional::of));
     }
 
     private static HttpResponse missing(String field, String expected) {

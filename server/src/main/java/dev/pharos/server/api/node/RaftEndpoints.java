@@ -45,7 +45,7 @@ public record RaftEndpoints(ClusterView view, RaftControl control) implements En
     private static final Param<String> COMMAND =
             textOrJson("command")
                     .known("transferLeader", "doSnapshot")
-                    .expected()
+                    .requiredByHandler()
                     .map(sent -> sent.orElse(""));
     private static final Param<String> GROUP = textOrJson("groupId").or("pharos");
     private static final Param<Optional<String>> NODE =

@@ -6,6 +6,7 @@ import dev.pharos.core.config.ConfigCommand.UpdateNamespace;
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.Caller;
@@ -175,5 +176,12 @@ public final class NamespaceService {
                         new Fault.Invalid(
                                 "namespaceName", name, "1 to " + NAME_MAX + " characters"))
                 : Optional.empty();
+    }
+
+    /** Returns the namespace with an id, also the public one. Fails: {@code NotFound}. */
+    public NamespaceDefinition get(String id) {
+        return findAny(Namespace.of(id))
+                .orElseThrow(
+                        () -> new FaultException(new Fault.NotFound(Fault.Topic.NAMESPACE, id)));
     }
 }
