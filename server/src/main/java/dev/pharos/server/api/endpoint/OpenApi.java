@@ -74,7 +74,8 @@ public final class OpenApi {
         List<Variant> variants = operation.variants();
         json.texts("tags", List.of(operation.subject()))
                 .text("summary", variants.getLast().endpoint().summary())
-                .text("x-access", operation.access().name());
+                .text("x-access", operation.access().name())
+                .text("x-mode", variants.getLast().endpoint().mode().name());
         if (variants.size() > 1) {
             json.text(
                     "description",
