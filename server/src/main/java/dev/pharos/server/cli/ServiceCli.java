@@ -76,7 +76,7 @@ final class ServiceCli {
         NodeClient.Response profile = node.find("/v1/ns/service", parameters);
         if (!profile.isSuccess()) {
             format.err().println("pharos: " + profile.body().strip());
-            return profile.body().contains("not found") ? CliMain.NEGATIVE : CliMain.FAILED;
+            return isMissing(node, parameters) ? CliMain.NEGATIVE : CliMain.FAILED;
         }
         List<JsonObject> hosts = new ArrayList<>();
         for (JsonObject cluster : Json.parse(profile.body()).objects("clusters")) {
@@ -94,6 +94,12 @@ final class ServiceCli {
             instances(hosts).print(format.out());
         }
         return 0;
+    }
+
+    /** Asks the API v2, whose refusals have codes. */
+    private static boolean isMissing(NodeClient node, Map<String, String> service)
+            throws IOException {
+        return node.find("/v2/ns/service", service).isMissingService();
     }
 
     private static TextTable instances(List<JsonObject> hosts) {

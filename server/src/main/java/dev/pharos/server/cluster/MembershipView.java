@@ -106,7 +106,7 @@ final class MembershipView implements ClusterView {
                         .orElseGet(() -> seed.seed().peerPort(current.portOffset())),
                 liveness(seed, since),
                 since,
-                seed.problem(),
+                seed.problem().text(),
                 seed.report()
                         .flatMap(NodeReport::status)
                         .or(

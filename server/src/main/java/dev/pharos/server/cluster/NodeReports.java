@@ -3,6 +3,7 @@ package dev.pharos.server.cluster;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
+import dev.pharos.server.cluster.transport.PeerProblem;
 import dev.pharos.server.cluster.transport.PeerStatus;
 import dev.pharos.server.cluster.transport.PeerTarget;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
@@ -154,7 +155,7 @@ final class NodeReports implements PeerLink.MessageHandler {
                 status.handshake(),
                 status.reached(),
                 status.sinceMillis(),
-                self ? "" : status.problem(),
+                self ? PeerProblem.NONE : status.problem(),
                 report);
     }
 
@@ -164,7 +165,7 @@ final class NodeReports implements PeerLink.MessageHandler {
                 Optional.empty(),
                 false,
                 runtime.steadyMillis(),
-                PeerStatus.UNTRIED,
+                PeerProblem.UNTRIED,
                 Optional.empty());
     }
 }

@@ -2,7 +2,7 @@ package dev.pharos.server.cluster;
 
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.transport.Handshake;
-import dev.pharos.server.cluster.transport.PeerStatus;
+import dev.pharos.server.cluster.transport.PeerProblem;
 import dev.pharos.server.spi.SeedNode;
 import java.util.Optional;
 
@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param reached whether it is connected; false for this node itself
  * @param sinceMillis time of the last change of {@code reached}. Unit: milliseconds of the
  *     monotonic clock
- * @param problem why it cannot be reached; empty if it can
+ * @param problem why it cannot be reached
  * @param report its latest status report, while that is valid
  */
 record SeedStatus(
@@ -21,7 +21,7 @@ record SeedStatus(
         Optional<Handshake> handshake,
         boolean reached,
         long sinceMillis,
-        String problem,
+        PeerProblem problem,
         Optional<NodeReport> report) {
     Optional<NodeId> id() {
         return handshake.map(Handshake::id);
@@ -32,7 +32,7 @@ record SeedStatus(
     }
 
     boolean isTried() {
-        return reached || !problem.equals(PeerStatus.UNTRIED);
+        return problem.kind() != PeerProblem.Kind.UNTRIED;
     }
 
     /** Prefers the report, because the handshake may be as old as the connection. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.transport.Handshake;
+import dev.pharos.server.cluster.transport.PeerProblem;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.RaftRole;
@@ -61,7 +62,7 @@ final class ClusterFormationTest {
                         Optional.of(greeting("b", 2, Optional.of("c1"))),
                         false,
                         0,
-                        "it does not know the secret",
+                        PeerProblem.failed("it does not know the secret"),
                         Optional.empty());
 
         assertThat(ClusterFormation.decide(clusterObservation("a", empty(), unproved)).toString())
@@ -111,7 +112,12 @@ final class ClusterFormationTest {
                 .isEqualTo(NoLeaderReason.ADDING_MILLIS);
         SeedStatus nobody =
                 new SeedStatus(
-                        entry(2), Optional.empty(), false, 0, "nobody listens", Optional.empty());
+                        entry(2),
+                        Optional.empty(),
+                        false,
+                        0,
+                        PeerProblem.failed("nobody listens"),
+                        Optional.empty());
         ClusterObservation missing = clusterObservation("b", empty(), nobody);
         assertThat(leaderless(missing, ClusterFormation.decide(missing)).holdMillis()).isZero();
 
@@ -152,7 +158,7 @@ final class ClusterFormationTest {
                         Optional.of(greeting("c", 3, Optional.of("c1"))),
                         false,
                         -11_000,
-                        "it does not answer",
+                        PeerProblem.failed("it does not answer"),
                         Optional.empty());
         ClusterStateFile.Content content =
                 ClusterStateFile.Content.BLANK.in(ClusterStateFile.Stage.MEMBER, "c1");
@@ -279,24 +285,22 @@ final class ClusterFormationTest {
             String id, NodeReport own, SeedStatus... others) {
         Handshake self = greeting(id, 1, Optional.empty());
         List<SeedStatus> seeds = new ArrayList<>(Arrays.asList(others));
-        seeds.add(new SeedStatus(entry(1), Optional.of(self), false, 0, "", Optional.empty()));
+        seeds.add(
+                new SeedStatus(
+                        entry(1), Optional.of(self), false, 0, PeerProblem.NONE, Optional.empty()));
         SeedList seedList = new SeedList(LIST, "test", Optional.empty(), Optional.empty());
         return new ClusterObservation(self, own, seedList, seeds);
     }
 
     private static SeedStatus other(String id, NodeReport report) {
         Handshake handshake = greeting(id, 2, Optional.empty());
-        return new SeedStatus(entry(2), Optional.of(handshake), true, 0, "", Optional.of(report));
+        return new SeedStatus(
+                entry(2), Optional.of(handshake), true, 0, PeerProblem.NONE, Optional.of(report));
     }
 
     private static SeedStatus notContacted() {
         return new SeedStatus(
-                entry(3),
-                Optional.empty(),
-                false,
-                0,
-                "it has not been tried yet",
-                Optional.empty());
+                entry(3), Optional.empty(), false, 0, PeerProblem.UNTRIED, Optional.empty());
     }
 
     private static SeedNode entry(int number) {

@@ -2,6 +2,7 @@ package dev.pharos.server.cluster;
 
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.transport.Handshake;
+import dev.pharos.server.cluster.transport.PeerProblem;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.SeedNode;
 import dev.pharos.server.spi.SeedNodes;
@@ -195,7 +196,10 @@ final class DnsFormationSimulation {
                                 received ->
                                         isOther && nowMillis - received.atMillis <= FRESH_MILLIS)
                         .map(Heard::report);
-        String problem = there.isPresent() ? "" : "its host name cannot be resolved";
+        PeerProblem problem =
+                there.isPresent()
+                        ? PeerProblem.NONE
+                        : PeerProblem.failed("its host name cannot be resolved");
         return new SeedStatus(
                 seedNode, there.map(other -> other.handshake), isOther, nowMillis, problem, report);
     }

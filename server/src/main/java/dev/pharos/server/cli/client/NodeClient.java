@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.response.ResultCode;
 import dev.pharos.server.tls.ClientTls;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,6 +66,13 @@ public final class NodeClient {
     public record Response(int status, String body) {
         public boolean isSuccess() {
             return status == HttpURLConnection.HTTP_OK;
+        }
+
+        /** Returns whether this is the refusal of the APIs v2 and v3 for an unknown service. */
+        public boolean isMissingService() {
+            return status == HttpURLConnection.HTTP_BAD_REQUEST
+                    && body.startsWith("{")
+                    && Json.parse(body).integer("code", 0) == ResultCode.SERVICE_NOT_FOUND.number();
         }
     }
 

@@ -157,6 +157,7 @@ final class ReaderV1 implements ServerReader {
         Map<String, String> parameters =
                 Map.of("serviceName", name.grouped(), "namespaceId", name.namespace().id());
         NodeClient.Response response = node.find(CATALOG + "/service", parameters);
+        // Source: Nacos 1.4 and 2.x, whose refusals in the API v1 have no code.
         if (!response.isSuccess() && response.body().contains("not found")) {
             return Optional.empty();
         }

@@ -25,9 +25,6 @@ final class ReaderV3 implements ServerReader {
     private static final String NAMESPACE_ID = "namespaceId";
     private static final String GROUP_NAME = "groupName";
 
-    /** Code of responses with status 400 for a service that does not exist. */
-    private static final int NO_SERVICE = 21008;
-
     private final NodeClient node;
 
     ReaderV3(NodeClient node) {
@@ -130,7 +127,7 @@ final class ReaderV3 implements ServerReader {
                         NAMESPACE_ID,
                         name.namespace().id());
         NodeClient.Response response = node.find(SERVICE, parameters);
-        if (!response.isSuccess() && response.body().contains("\"code\":" + NO_SERVICE)) {
+        if (response.isMissingService()) {
             return Optional.empty();
         }
         JsonObject service = data(node.object(response));

@@ -60,7 +60,12 @@ public final class CommandBatchCodec {
      * @throws CodecException with what was found, what is expected, and the place
      */
     public static CommandBatch batch(ByteBuffer entry) {
-        return batch(new ByteReader(entry), Subjects.STANDARD);
+        return batch(entry, Subjects.STANDARD);
+    }
+
+    /** Decodes an entry that may have commands of these subjects. */
+    public static CommandBatch batch(ByteBuffer entry, Subjects subjects) {
+        return batch(new ByteReader(entry), subjects);
     }
 
     /** Decodes an entry, sharing equal strings with those decoded before. */

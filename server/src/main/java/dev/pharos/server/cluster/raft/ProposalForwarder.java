@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.raft;
 
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
+import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.PeerLink;
 import dev.pharos.server.spi.StageFailures;
@@ -26,9 +27,11 @@ final class ProposalForwarder implements PeerLink.MessageHandler {
     private final PeerLink link;
     private final Executor loop;
     private final RaftLog log;
+    private final Subjects subjects;
 
     /** {@code log}: the log of this node, which appends entries while it leads. */
-    ProposalForwarder(NodeRuntime runtime, PeerLink link, RaftLog log) {
+    ProposalForwarder(NodeRuntime runtime, PeerLink link, RaftLog log, Subjects subjects) {
+        this.subjects = subjects;
         this.link = link;
         this.loop = runtime.loop("forward");
         this.log = log;
@@ -88,7 +91,7 @@ final class ProposalForwarder implements PeerLink.MessageHandler {
         }
         long term = bytes.getLong();
         try {
-            var _ = CommandBatchCodec.batch(bytes);
+            var _ = CommandBatchCodec.batch(bytes, subjects);
         } catch (RuntimeException e) { // any failure to decode what a peer has sent
             done.accept(refused("the leader cannot read " + e.getMessage()));
             return;

@@ -184,7 +184,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         leaderTracker.onChange(electionTimeout::onLeaderChange);
         leaderTracker.onMissed(electionTimeout::onMissedLeader);
         return new ClusterParts(
-                new ProposalForwarder(runtime, cluster.link(), this),
+                new ProposalForwarder(runtime, cluster.link(), this, subjects),
                 transport,
                 new RaftGroup(runtime, settings.member(), leaderTracker, transport, this));
     }

@@ -87,7 +87,7 @@ final class PeerConnector {
                         Optional.empty(),
                         false,
                         context.runtime().steadyMillis(),
-                        PeerStatus.UNTRIED);
+                        PeerProblem.UNTRIED);
     }
 
     void start() {
@@ -256,7 +256,11 @@ final class PeerConnector {
         LOG.info("reached node={} at={}", node, target.socket());
         updateStatus(
                 new PeerStatus(
-                        target, status.handshake(), true, context.runtime().steadyMillis(), ""));
+                        target,
+                        status.handshake(),
+                        true,
+                        context.runtime().steadyMillis(),
+                        PeerProblem.NONE));
         firstHandshake = firstHandshake.or(status::handshake);
         routes.opened(node, outboundConnection);
     }
@@ -275,7 +279,8 @@ final class PeerConnector {
     private void failed(String problem) {
         PeerStatus now = status;
         long since = now.reached() ? context.runtime().steadyMillis() : now.sinceMillis();
-        updateStatus(new PeerStatus(target, now.handshake(), false, since, problem));
+        updateStatus(
+                new PeerStatus(target, now.handshake(), false, since, PeerProblem.failed(problem)));
         if (!closed) {
             waiting = true;
             retry = context.runtime().after(nextPause(), loop, this::resolve);

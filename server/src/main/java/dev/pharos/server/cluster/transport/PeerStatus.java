@@ -10,14 +10,11 @@ import java.util.Optional;
  * @param reached whether messages reach the target now; never true of this process itself
  * @param sinceMillis time of the last change of {@code reached}. Unit: milliseconds of the steady
  *     clock
- * @param problem reason why it is not reached, in a phrase; empty if it is
+ * @param problem reason why it is not reached
  */
 public record PeerStatus(
         PeerTarget target,
         Optional<Handshake> handshake,
         boolean reached,
         long sinceMillis,
-        String problem) {
-    /** Problem before the first attempt. */
-    public static final String UNTRIED = "it has not been tried yet";
-}
+        PeerProblem problem) {}

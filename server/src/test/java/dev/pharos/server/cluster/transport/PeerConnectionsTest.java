@@ -438,7 +438,7 @@ final class PeerConnectionsTest {
     private static void awaitProblem(PeerConnections connections, int target, String part) {
         await().untilAsserted(
                         () ->
-                                assertThat(connections.status().get(target).problem())
+                                assertThat(connections.status().get(target).problem().text())
                                         .contains(part));
     }
 }
