@@ -83,6 +83,7 @@ final class Installation {
                         .redirectErrorStream(true)
                         .redirectOutput(log.toFile());
         builder.environment().put("GOTOOLCHAIN", "local"); // no download of another Go
+        builder.environment().remove("PYTHONDONTWRITEBYTECODE"); // see SdkBuild.python
         if (exitCode(builder.start()) == 0) {
             return Optional.empty();
         }

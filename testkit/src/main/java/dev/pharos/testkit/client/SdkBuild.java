@@ -17,6 +17,26 @@ import java.util.regex.Pattern;
  * <p>Thread: any; the first call blocks while the SDK is installed.
  */
 final class SdkBuild {
+    private static final Tool PYTHON =
+            new Tool(
+                    "Python 3.10 or newer", "Python 3\\.[1-9]\\d", List.of("python3", "--version"));
+
+    /** One pip for all environments, because installing pip takes longer than most of them. */
+    private static final SdkBuild PIP =
+            new SdkBuild(
+                    new Installation("python", "pip"),
+                    PYTHON,
+                    Optional.empty(),
+                    List.of(
+                            List.of("python3", "-m", "venv", "--clear", "target/pip"),
+                            List.of(
+                                    "target/pip/bin/pip",
+                                    "install",
+                                    "--no-compile",
+                                    "--retries=2",
+                                    "--requirement=pip/requirements.txt")),
+                    List.of());
+
     private static final SdkBuild PYTHON_SYNC = python("nacos-2.0");
     private static final SdkBuild PYTHON_ASYNC = python("nacos-3.2");
     private static final SdkBuild RUFF = python("ruff");
@@ -28,6 +48,7 @@ final class SdkBuild {
                             "Go 1.21 or newer",
                             "go1\\.(2[1-9]|[3-9]\\d)",
                             List.of("go", "version")),
+                    Optional.empty(),
                     List.of(List.of("go", "mod", "download")),
                     List.of(
                             List.of("go", "build", "-o", "target/", "./sdk1", "./sdk2"),
@@ -39,6 +60,7 @@ final class SdkBuild {
                             "Rust 1.85 or newer",
                             "cargo 1\\.(8[5-9]|9\\d|\\d{3})",
                             List.of("cargo", "-V")),
+                    Optional.empty(),
                     List.of(List.of("cargo", "fetch", "--locked")),
                     List.of(List.of("cargo", "build", "--locked", "--offline")));
 
@@ -56,6 +78,7 @@ final class SdkBuild {
 
     private final Installation installation;
     private final Tool tool;
+    private final Optional<SdkBuild> installer;
     private final List<List<String>> downloads;
     private final List<List<String>> builds;
     private boolean tried;
@@ -66,28 +89,35 @@ final class SdkBuild {
     private SdkBuild(
             Installation installation,
             Tool tool,
+            Optional<SdkBuild> installer,
             List<List<String>> downloads,
             List<List<String>> builds) {
         this.installation = installation;
         this.tool = tool;
+        this.installer = installer;
         this.downloads = downloads;
         this.builds = builds;
     }
 
+    /**
+     * Returns an environment of its own for a list of requirements. Nothing is compiled in advance:
+     * Python compiles the few files that a driver imports, and keeps the result.
+     */
     private static SdkBuild python(String version) {
         String environment = "target/" + version;
         return new SdkBuild(
                 new Installation("python", version),
-                new Tool(
-                        "Python 3.10 or newer",
-                        "Python 3\\.[1-9]\\d",
-                        List.of("python3", "--version")),
+                PYTHON,
+                Optional.of(PIP),
                 List.of(
-                        List.of("python3", "-m", "venv", "--clear", environment),
+                        List.of("python3", "-m", "venv", "--clear", "--without-pip", environment),
                         List.of(
-                                environment + "/bin/pip",
+                                "target/pip/bin/pip",
+                                "--python=" + environment,
                                 "install",
+                                "--no-compile",
                                 "--no-deps",
+                                "--disable-pip-version-check",
                                 "--retries=2",
                                 "--requirement=" + version + "/requirements.txt")),
                 List.of());
@@ -126,7 +156,10 @@ final class SdkBuild {
     /** Returns why this machine cannot run it, in one line; empty when it is installed. */
     synchronized Optional<String> missing() {
         if (!tried) {
-            reason = tool.isHere() ? install().orElse("") : "needs " + tool.wanted();
+            reason =
+                    tool.isHere()
+                            ? installer.flatMap(SdkBuild::missing).or(this::install).orElse("")
+                            : "needs " + tool.wanted();
             tried = true;
         }
         return Optional.of(reason).filter(text -> !text.isEmpty());
