@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
   Official Nacos clients with their dependencies. Each module compiles the test driver (driver/)
-  against one client version, and copies the client's jars: nacos-X/target/classes and
+  against one client version, and copies the client's jars: nacos-X/target/*.jar and
   nacos-X/target/lib. The tests start them as processes, so that no client is ever on the classpath
   of Pharos or of its tests.
   The project has no parent, because the checks of Pharos reject the dependencies of old clients.

@@ -78,11 +78,13 @@ public final class ClientProcess implements AutoCloseable {
             site.arguments().forEach(command::add);
             ProcessBuilder builder = new ProcessBuilder(command).directory(home.toFile());
             builder.environment().put("HOME", home.toString());
+            builder.environment().remove("PYTHONDONTWRITEBYTECODE"); // see SdkBuild.python
             builder.environment()
                     .keySet()
                     .removeIf(key -> key.toLowerCase(ROOT).endsWith("_proxy"));
             builder.redirectError(log.toFile());
-            ClientProcess client = new ClientProcess(site.name(), release, builder.start(), log);
+            ClientProcess client =
+                    new ClientProcess(site.name(), release, release.start(builder), log);
             Thread.ofPlatform().daemon().name("client-" + site.name()).start(client::read);
             return client;
         } catch (IOException failure) {

@@ -1,5 +1,6 @@
 package dev.pharos.testkit.client;
 
+import dev.pharos.testkit.cluster.ClassCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -7,7 +8,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -35,6 +38,7 @@ public enum ClientRelease {
     RUST("nacos-sdk-rust", "rust/Cargo.toml", "nacos-sdk = \"=");
 
     private static final String MAIN = "dev.pharos.client.driver.Driver";
+    private static final Map<ClientRelease, ClassCache> CLASSES = new ConcurrentHashMap<>();
 
     private final String client;
     private final String file;
@@ -167,6 +171,13 @@ public enum ClientRelease {
         };
     }
 
+    /** Starts the {@link #command} of its driver. */
+    Process start(ProcessBuilder builder) throws IOException {
+        return compareTo(NPM) < 0
+                ? CLASSES.computeIfAbsent(this, _ -> new ClassCache(name(), 2)).start(builder)
+                : builder.start();
+    }
+
     private SdkBuild sdk() {
         return switch (this) {
             case PYTHON_2_0 -> SdkBuild.pythonSync();
@@ -179,16 +190,17 @@ public enum ClientRelease {
 
     private List<String> python(String version, String kind) {
         String interpreter = sdk().file("target/" + version + "/bin/python");
-        return List.of(interpreter, "-B", sdk().file("driver.py"), kind);
+        String compiled = "-Xpycache_prefix=" + sdk().file("target/compiled");
+        return List.of(interpreter, compiled, sdk().file("driver.py"), kind);
     }
 
     private List<String> java(Path home) {
         Path target = ClientWorkspace.clients().resolve(file).resolveSibling("target");
-        Path classes = target.resolve("classes");
-        if (!classes.resolve(MAIN.replace('.', '/') + ".class").toFile().exists()) {
+        Path driver = target.resolve(Path.of(file).getName(0) + "-0.jar");
+        if (!Files.exists(driver)) {
             throw new IllegalStateException(
-                    "no driver in "
-                            + classes
+                    "no driver "
+                            + driver
                             + " (expected: the modules below testkit/clients"
                             + " built before, as a build of the whole project does)");
         }
@@ -203,7 +215,7 @@ public enum ClientRelease {
         command.add("-Dcom.alibaba.nacos.client.naming.local.ip=127.0.0.1"); // receives UDP pushes
         command.add("-Dorg.slf4j.simpleLogger.showDateTime=true");
         command.add("-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS");
-        command.addAll(List.of("-cp", classes + ":" + target.resolve("lib") + "/*", MAIN));
+        command.addAll(List.of("-cp", driver + ":" + target.resolve("lib") + "/*", MAIN));
         return command;
     }
 }

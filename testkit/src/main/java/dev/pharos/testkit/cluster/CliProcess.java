@@ -15,6 +15,9 @@ public final class CliProcess {
     private static final String MAIN = "dev.pharos.server.cli.CliMain";
     private static final int TIMEOUT_SECONDS = 300;
 
+    /** Several commands, because they load different classes. */
+    private static final ClassCache CLASSES = new ClassCache("cli", 8);
+
     private CliProcess() {}
 
     /** Exit status and output, errors included. */
@@ -30,10 +33,10 @@ public final class CliProcess {
             command.addAll(List.of("-cp", ServerBuild.current().classpath(), MAIN));
             command.addAll(List.of(words));
             Process process =
-                    new ProcessBuilder(command)
-                            .redirectErrorStream(true)
-                            .redirectOutput(output.toFile())
-                            .start();
+                    CLASSES.start(
+                            new ProcessBuilder(command)
+                                    .redirectErrorStream(true)
+                                    .redirectOutput(output.toFile()));
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new AssertionError("no end of pharos " + String.join(" ", words));
