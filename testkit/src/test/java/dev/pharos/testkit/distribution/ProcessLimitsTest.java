@@ -21,7 +21,8 @@ final class ProcessLimitsTest {
 
     @BeforeAll
     void unpack() throws IOException, InterruptedException {
-        distribution = UnpackedDistribution.into(Path.of("target", "limits").toAbsolutePath());
+        distribution =
+                UnpackedDistribution.withoutCache(Path.of("target", "limits").toAbsolutePath());
     }
 
     @Test
