@@ -1,6 +1,7 @@
 package dev.pharos.testkit.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
@@ -14,12 +15,11 @@ import dev.pharos.testkit.simulation.SimClient.Wanted;
 import dev.pharos.testkit.simulation.SimNode.Folder;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -71,17 +71,13 @@ final class EphemeralRun {
     private final Optional<Random> losses;
     private final List<Sent> onTheWay = new ArrayList<>();
     private final List<SimClient> clients = new ArrayList<>();
-    private final Set<Seen> gone = new HashSet<>();
-    private final Set<Seen> present = new HashSet<>();
+    private final Map<SimNode, List<Sightings>> sightings = new HashMap<>();
     private final List<String> history = new ArrayList<>();
     private boolean quiet;
     private boolean still;
 
     /** State of a node that was killed, parts of which it may have sent just before. */
     private record Sent(long atMillis, ReplicaState state) {}
-
-    /** A registration that a process of a node has shown. */
-    private record Seen(SimNode at, SimClient client, int registration) {}
 
     /**
      * Prepares a run.
@@ -201,7 +197,8 @@ final class EphemeralRun {
 
     /** Checks that a node may tell a client with heartbeats to register again. */
     void unknown(SimClient client, SimNode at) {
-        boolean instances = present.contains(new Seen(at, client, client.registrations()));
+        boolean instances =
+                sightings(at).stream().anyMatch(seen -> seen.client == client && seen.wasPresent());
         boolean stays = faults == Faults.CUTS && client.faithful;
         assertThat(instances && (faults == Faults.KILLS || stays))
                 .as("%s is unknown at %s at %s ms", client.ip, at.id, time.millis())
@@ -332,37 +329,46 @@ final class EphemeralRun {
         }
         for (SimNode node : nodes.values()) {
             if (node.isFilled()) {
-                clients.forEach(client -> look(node, client));
+                look(node);
             }
         }
         time.after(POLL, this::poll);
     }
 
-    private void look(SimNode node, SimClient client) {
-        boolean instances = client.isShown(node.instances(client.name));
-        Seen seen = new Seen(node, client, client.registrations());
+    private List<Sightings> sightings(SimNode node) {
+        return sightings.computeIfAbsent(node, _ -> clients.stream().map(Sightings::new).toList());
+    }
+
+    private void look(SimNode node) {
+        List<Sightings> all = sightings(node);
+        for (int service = 0; service < SERVICES; service++) {
+            // Clients take the services in turn.
+            List<Instance> instances = node.instances(clients.get(service).name);
+            for (int i = service; i < CLIENTS; i += SERVICES) {
+                all.get(i).see(instances);
+                check(node, all.get(i));
+            }
+        }
+    }
+
+    private void check(SimNode node, Sightings seen) {
+        SimClient client = seen.client;
         switch (client.wanted()) {
             case OUT -> {
-                assertThat(instances && gone.contains(seen))
-                        .as("%s has reappeared at %s at %s ms", client.ip, node.id, time.millis())
-                        .isFalse();
-                if (!instances && present.contains(seen) && client.isKnownToHaveLeft(node)) {
-                    gone.add(seen);
+                if (seen.isShown()) {
+                    if (seen.isGone()) {
+                        fail("%s has reappeared at %s at %s ms", client.ip, node.id, time.millis());
+                    }
+                } else if (!seen.isGone() && seen.wasPresent() && client.isKnownToHaveLeft(node)) {
+                    seen.markGone();
                 }
             }
             case IN -> {
-                boolean newest =
-                        node.instances(client.name).stream()
-                                .anyMatch(
-                                        one -> one.ip().equals(client.ip) && client.isNewest(one));
-                if (newest) {
-                    present.add(seen);
-                } else if (instances) {
-                    present.remove(seen);
-                } else if (faults == Faults.KILLS) {
-                    assertThat(present.contains(seen) || client.sinceMillis() > LATEST)
-                            .as("%s is missing at %s at %s ms", client.ip, node.id, time.millis())
-                            .isFalse();
+                if (seen.isShown()) {
+                    seen.markPresent(seen.isNewestShown());
+                } else if (faults == Faults.KILLS
+                        && (seen.wasPresent() || client.sinceMillis() > LATEST)) {
+                    fail("%s is missing at %s at %s ms", client.ip, node.id, time.millis());
                 }
             }
             case OPEN, FADING -> {}
