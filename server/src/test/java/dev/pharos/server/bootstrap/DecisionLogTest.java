@@ -19,9 +19,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** Log lines for writes and refusals. All names contain a mark that only this test uses. */
+@Isolated("reads a logger")
 final class DecisionLogTest {
     private static final String MARK = "logged";
 

@@ -6,8 +6,10 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
+@Isolated("sets a logger")
 final class LogLevelsTest {
     private final Logger topic =
             (Logger) LoggerFactory.getLogger(TopicAppender.loggersOf("naming-server").getFirst());

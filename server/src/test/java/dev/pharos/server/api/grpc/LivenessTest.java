@@ -11,8 +11,13 @@ import java.net.Socket;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
+@Order(1)
+@Execution(ExecutionMode.CONCURRENT)
 final class LivenessTest {
     private static final String SETUP = "{}";
     private static final String BIG = "{\"pad\":\"" + "x".repeat(200_000) + "\"}";

@@ -20,12 +20,14 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /**
  * Sends random and mutated bytes, from one seed. The server answers or closes, logs no failure, and
  * serves other clients. {@code -Dseed=} repeats a run.
  */
+@Isolated("reads a logger")
 final class DecoderFuzzTest {
     private static final int CONNECTIONS = 600;
     private static final int CALLS = 20_000;

@@ -17,10 +17,12 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** Tests a connection from request to request, and its end. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Isolated("reads a logger")
 final class HttpConnectionTest {
     private static final String FORM = "application/x-www-form-urlencoded";
 

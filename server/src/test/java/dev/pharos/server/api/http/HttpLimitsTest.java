@@ -12,9 +12,11 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the server enforces its limits, and serves other clients meanwhile. */
+@Order(2)
 final class HttpLimitsTest {
     /** Long enough for a client on a busy machine to send its request. */
     private static final Duration SHORT = Duration.ofSeconds(3);

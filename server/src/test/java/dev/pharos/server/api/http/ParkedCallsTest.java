@@ -70,7 +70,9 @@ final class ParkedCallsTest {
             RawHttpClient much = server.connect().ask("GET", "/t/park?id=b");
             await().until(() -> server.parked.containsKey("b"));
             CompletableFuture<Void> said =
-                    CompletableFuture.runAsync(() -> sendUnchecked(much, ahead.toString()));
+                    CompletableFuture.runAsync(
+                            () -> sendUnchecked(much, ahead.toString()),
+                            Thread.ofPlatform()::start);
             server.answerParked("b", "now");
             assertThat(much.response().body()).isEqualTo("now");
             for (int i = 0; i < 20_000; i++) {
@@ -100,7 +102,8 @@ final class ParkedCallsTest {
             assertThat(idle.response().status()).isEqualTo(200);
             RawHttpClient parked = park(server, 1).getFirst();
             CompletableFuture<Void> drained =
-                    CompletableFuture.runAsync(() -> server.server.drain(DRAIN));
+                    CompletableFuture.runAsync(
+                            () -> server.server.drain(DRAIN), Thread.ofPlatform()::start);
             assertThat(idle.isEnded()).isTrue();
             server.answerParked("0", "at last");
             Response response = parked.response();

@@ -20,12 +20,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that a node that has not caught up refuses reads of durable data, instead of answering that
  * something does not exist.
  */
+@Order(2)
 final class CatchingUpNodeTest {
     private static final Fault LACK = new Fault.NoLeader("one of two is missing", "start it");
     private static final String CAUSE = "no leader: one of two is missing; start it";

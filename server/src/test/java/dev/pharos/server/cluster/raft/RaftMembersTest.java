@@ -24,11 +24,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Changes of the group's members, and catching up of members that are new or far behind. */
+@Order(2)
 final class RaftMembersTest {
     private static final RaftSettings.SnapshotPolicy EACH_TEN =
             new RaftSettings.SnapshotPolicy(Long.MAX_VALUE, 10, Duration.ofDays(1));
@@ -188,9 +190,11 @@ final class RaftMembersTest {
     }
 
     private static long countFailed(ListAppender<ILoggingEvent> lines) {
-        return List.copyOf(lines.list).stream()
-                .filter(line -> line.getMessage().startsWith("no snapshot could be received"))
-                .count();
+        synchronized (lines) { // as the appender does when it adds a line
+            return lines.list.stream()
+                    .filter(line -> line.getMessage().startsWith("no snapshot could be received"))
+                    .count();
+        }
     }
 
     private static int run(String... words) throws Exception {

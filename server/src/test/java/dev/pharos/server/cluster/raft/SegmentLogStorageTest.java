@@ -123,7 +123,8 @@ final class SegmentLogStorageTest {
     private CompletableFuture<Integer> append(long... indexes) {
         List<LogEntry> entries =
                 LongStream.of(indexes).mapToObj(SegmentLogStorageTest::entry).toList();
-        return CompletableFuture.supplyAsync(() -> storage.appendEntries(entries));
+        return CompletableFuture.supplyAsync(
+                () -> storage.appendEntries(entries), Thread.ofPlatform()::start);
     }
 
     private static LogEntry entry(long index) {

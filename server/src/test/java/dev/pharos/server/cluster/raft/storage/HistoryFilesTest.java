@@ -167,7 +167,8 @@ final class HistoryFilesTest {
         disk.full = true;
         CompletableFuture<Void> writer =
                 CompletableFuture.runAsync(
-                        () -> historyFixture.apply(HistoryFixture.publish("d", "waits")));
+                        () -> historyFixture.apply(HistoryFixture.publish("d", "waits")),
+                        Thread.ofPlatform()::start);
         await().until(() -> heard.contains("gone"));
         assertThat(text(files, 1)).as("reads go on meanwhile").isEqualTo(TEXT + 0);
         assertThat(writer).isNotDone();
@@ -184,9 +185,8 @@ final class HistoryFilesTest {
         disk.full = true;
         CompletableFuture<Void> writer =
                 CompletableFuture.runAsync(
-                        () ->
-                                new HistoryFixture(files)
-                                        .apply(HistoryFixture.publish("d", "waits")));
+                        () -> new HistoryFixture(files).apply(HistoryFixture.publish("d", "waits")),
+                        Thread.ofPlatform()::start);
         files.close();
         writer.get(5, TimeUnit.MINUTES);
     }

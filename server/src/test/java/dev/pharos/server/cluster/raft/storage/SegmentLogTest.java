@@ -267,7 +267,8 @@ final class SegmentLogTest {
                                 found += countReadable(log.firstIndex() - 5, log.lastIndex() + 5);
                             }
                             return found;
-                        });
+                        },
+                        Thread.ofPlatform()::start);
         for (int round = 0; round < 30; round++) {
             fill(20);
             log.truncateAfter(log.lastIndex() - 10);

@@ -14,9 +14,11 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** A torn tail is cut; a synced record that is missing is noticed. */
+@Isolated("reads a logger")
 final class TornTailTest {
     /** Small, because each of thousands of openings scans the zeros ahead of the records. */
     private static final SegmentLogSettings SETTINGS = new SegmentLogSettings(8 << 10);
