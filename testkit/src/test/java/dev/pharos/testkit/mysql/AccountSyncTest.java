@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,8 +61,16 @@ final class AccountSyncTest {
         return curl.send("POST", "/v1/auth/login", "username", user, "password", password);
     }
 
+    /** Polls seldom, since each comparison of a password keeps a processor busy. */
+    private static ConditionFactory awaitPassword(String alias) {
+        return await(alias)
+                .atMost(SOON)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(1));
+    }
+
     private static String token(Curl curl, String user, String password) {
-        await(user).atMost(SOON).until(() -> login(curl, user, password).statusCode() == 200);
+        awaitPassword(user).until(() -> login(curl, user, password).statusCode() == 200);
         return login(curl, user, password)
                 .body()
                 .replaceFirst(".*\"accessToken\":\"([^\"]*)\".*", "$1");
@@ -133,7 +142,7 @@ final class AccountSyncTest {
                     .isEqualTo("[[ann, ROLE_ADMIN], [bob, dev]]");
             curl.ask("DELETE", users, "username", "eve", "accessToken", ann);
             curl.ask("PUT", users, "username", "bob", "newPassword", "new", "accessToken", ann);
-            await().atMost(SOON).until(() -> HASHER.matches("new", hash("bob")));
+            awaitPassword("in the table").until(() -> HASHER.matches("new", hash("bob")));
             assertThat(rows("SELECT username, enabled FROM users ORDER BY username").toString())
                     .isEqualTo("[[ann, 1], [bob, 1], [plain, 1]]");
         }
@@ -191,9 +200,9 @@ final class AccountSyncTest {
             assertThat(HASHER.matches("nacos", hash("nacos"))).isTrue();
 
             String chosen = settle(node, curl, "pharos user reset nacos");
-            await("in the table").atMost(SOON).until(() -> HASHER.matches(chosen, hash("nacos")));
+            awaitPassword("in the table").until(() -> HASHER.matches(chosen, hash("nacos")));
             String other = settle(node, curl, "pharos user add root --admin");
-            await("in the table").atMost(SOON).until(() -> HASHER.matches(other, hash("root")));
+            awaitPassword("in the table").until(() -> HASHER.matches(other, hash("root")));
             assertThat(curl.ask("GET", "/actuator/health")).doesNotContain("default-password");
         }
     }

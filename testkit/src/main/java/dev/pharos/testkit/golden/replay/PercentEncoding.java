@@ -3,6 +3,7 @@ package dev.pharos.testkit.golden.replay;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.testkit.golden.json.JsonValue;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -11,6 +12,8 @@ import java.util.stream.Collectors;
 final class PercentEncoding {
     private static final String UNRESERVED = "-._~";
     private static final String IN_PATH = "/:@!$&'()*+,;=%~-._";
+
+    private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
     private PercentEncoding() {}
 
@@ -52,7 +55,7 @@ final class PercentEncoding {
             if (plain || kept.indexOf(character) >= 0) {
                 out.append(character);
             } else {
-                out.append(String.format("%%%02X", (int) character));
+                out.append('%').append(HEX.toHexDigits(octet));
             }
         }
         return out.toString();
