@@ -131,11 +131,13 @@ final class LivenessTest {
                         standard.timeouts()));
         RpcProbe probe = engine.probe().setUp(SETUP);
         probe.stopReading();
+        var connection = handler.only();
         for (int n = 0; n < 10; n++) {
-            handler.only().offer(new RecordedPush("big" + n, BIG));
+            connection.offer(new RecordedPush("big" + n, BIG));
         }
-        for (int n = 0; n < 50; n++) {
-            handler.only().offer(new RecordedPush("key" + n, "{}"));
+        // More than the limit wait even if ten have been sent meanwhile.
+        for (int n = 0; n < 100; n++) {
+            connection.offer(new RecordedPush("key" + n, "{}"));
         }
         await().until(() -> handler.disconnected.size() == 1);
     }
