@@ -138,18 +138,6 @@
         </resources>
         <plugins>
             <plugin>
-                <!-- Most tests wait for heartbeats, elections or timeouts, so they run in parallel. -->
-                <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <properties>
-                        <configurationParameters>junit.jupiter.extensions.autodetection.enabled = true</configurationParameters>
-                    </properties>
-                    <forkCount>6</forkCount>
-                    <!-- starts the slow tests of the package cluster early -->
-                    <runOrder>alphabetical</runOrder>
-                </configuration>
-            </plugin>
-            <plugin>
                 <artifactId>maven-assembly-plugin</artifactId>
                 <executions>
                     <execution>

@@ -46,7 +46,7 @@ final class ConsoleTest {
     @DisabledIfSystemProperty(
             named = "console.checked",
             matches = "true",
-            disabledReason = "has passed in .ci/run, beside the compiler")
+            disabledReason = ".ci/run runs them beside the tests")
     void sourcesPassTheirChecks() throws Exception {
         assumeThat(CONSOLE.resolve("node_modules")).as("the console was built").exists();
         run(Map.of(), List.of("npm", "run", "check"));
