@@ -66,7 +66,9 @@
         <!-- JUnit tags that `verify` excludes. `pending` marks tests of missing features. -->
         <tests.excluded>all,pending</tests.excluded>
         <tests.included />
-        <!-- Tests are too short for optimized code to pay off. -->
+        <!-- Whether tests repeat their faults more often. -->
+        <tests.long>false</tests.long>
+        <!-- Only long tests gain from optimized code. -->
         <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     </properties>
 
@@ -313,7 +315,7 @@
                         </includes>
                         <excludedGroups>${tests.excluded}</excludedGroups>
                         <groups>${tests.included}</groups>
-                        <argLine>-Xmx768m -XX:+UseSerialGC ${tests.compiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+                        <argLine>-Xmx768m -XX:+UseSerialGC ${tests.compiler} -Dtests.long=${tests.long} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
                         <trimStackTrace>false</trimStackTrace>
                     </configuration>
                 </plugin>
@@ -459,6 +461,8 @@
             <properties>
                 <errorprone.excluded>none</errorprone.excluded>
                 <tests.excluded>pending</tests.excluded>
+                <tests.long>true</tests.long>
+                <tests.compiler />
             </properties>
         </profile>
         <profile>
@@ -466,6 +470,8 @@
             <id>faults</id>
             <properties>
                 <tests.excluded>pending</tests.excluded>
+                <tests.long>true</tests.long>
+                <tests.compiler />
                 <tests.included>all</tests.included>
             </properties>
         </profile>

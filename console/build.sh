@@ -13,10 +13,11 @@ is_new_enough() {
     ' 2>/dev/null && command -v npm >/dev/null
 }
 
+# The checks generate openapi.d.ts, which the build does not read.
 changed() {
     [ ! -f dist/index.html ] ||
-        [ -n "$(find index.html package-lock.json vite.config.ts public src -newer dist/index.html |
-            head -n 1)" ]
+        [ -n "$(find index.html package-lock.json vite.config.ts public src -newer dist/index.html \
+            ! -path src/api ! -name openapi.d.ts | head -n 1)" ]
 }
 
 changed || exit 0

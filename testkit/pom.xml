@@ -12,12 +12,6 @@
     <name>Pharos testkit</name>
     <description>Nodes as processes, official clients, and the tests that need them.</description>
 
-    <properties>
-        <!-- Both compilers, with which simulations are twice as fast. The second one waits for ten
-             times the usual calls: for colder code it costs more than it saves. -->
-        <tests.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</tests.compiler>
-    </properties>
-
     <dependencies>
         <dependency>
             <groupId>dev.pharos</groupId>

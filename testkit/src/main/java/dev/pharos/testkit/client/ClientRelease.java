@@ -8,11 +8,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The official clients that Pharos is tested with: one of each generation still in use. */
 public enum ClientRelease {
@@ -38,7 +37,12 @@ public enum ClientRelease {
     RUST("nacos-sdk-rust", "rust/Cargo.toml", "nacos-sdk = \"=");
 
     private static final String MAIN = "dev.pharos.client.driver.Driver";
-    private static final Map<ClientRelease, ClassCache> CLASSES = new ConcurrentHashMap<>();
+
+    /** Class caches of the Java clients, which come first. */
+    private static final List<ClassCache> CLASSES =
+            Stream.of(NACOS_1_1, NACOS_1_4, NACOS_2_5, NACOS_3_1)
+                    .map(release -> new ClassCache(release.name(), 2))
+                    .toList();
 
     private final String client;
     private final String file;
@@ -174,7 +178,7 @@ public enum ClientRelease {
     /** Starts the {@link #command} of its driver. */
     Process start(ProcessBuilder builder) throws IOException {
         return compareTo(NPM) < 0
-                ? CLASSES.computeIfAbsent(this, _ -> new ClassCache(name(), 2)).start(builder)
+                ? CLASSES.get(compareTo(NACOS_1_1)).start(builder)
                 : builder.start();
     }
 

@@ -12,8 +12,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -33,15 +31,7 @@ public record TestCertificate(Path store, Path chain, Path key) {
 
     private static final String ALIAS = "node";
 
-    /** Key stores of earlier calls, because keytool takes most of a second. */
-    private static final Map<Order, byte[]> STORES = new ConcurrentHashMap<>();
-
-    private record Order(String name, String start, int days) {}
-
-    /**
-     * Makes one that is valid for a year; it replaces the former one of the same folder. Calls with
-     * the same name may return the same certificate.
-     */
+    /** Makes one that is valid for a year; it replaces the former one of the same folder. */
     public static TestCertificate in(Path folder, String name) {
         return in(folder, name, "-1d", 365);
     }
@@ -56,14 +46,29 @@ public record TestCertificate(Path store, Path chain, Path key) {
         Path store = folder.resolve("node.p12");
         try {
             Files.createDirectories(folder);
-            Order order = new Order(name, start, days);
-            byte[] known = STORES.get(order);
-            if (known == null) {
-                generate(order, store);
-                STORES.put(order, Files.readAllBytes(store));
-            } else {
-                Files.write(store, known);
-            }
+            Files.deleteIfExists(store);
+            keytool(
+                    "-genkeypair",
+                    "-alias",
+                    ALIAS,
+                    "-keyalg",
+                    "EC",
+                    "-groupname",
+                    "secp256r1",
+                    "-dname",
+                    "CN=" + name,
+                    "-ext",
+                    "san=ip:127.0.0.1,dns:localhost",
+                    "-startdate",
+                    start,
+                    "-validity",
+                    String.valueOf(days),
+                    "-storetype",
+                    "PKCS12",
+                    "-keystore",
+                    store.toString(),
+                    "-storepass",
+                    PASSWORD);
             KeyStore made = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
             return new TestCertificate(
                     store,
@@ -80,32 +85,6 @@ public record TestCertificate(Path store, Path chain, Path key) {
         } catch (GeneralSecurityException failure) {
             throw new IllegalStateException(failure);
         }
-    }
-
-    private static void generate(Order order, Path store) throws IOException {
-        Files.deleteIfExists(store);
-        keytool(
-                "-genkeypair",
-                "-alias",
-                ALIAS,
-                "-keyalg",
-                "EC",
-                "-groupname",
-                "secp256r1",
-                "-dname",
-                "CN=" + order.name(),
-                "-ext",
-                "san=ip:127.0.0.1,dns:localhost",
-                "-startdate",
-                order.start(),
-                "-validity",
-                String.valueOf(order.days()),
-                "-storetype",
-                "PKCS12",
-                "-keystore",
-                store.toString(),
-                "-storepass",
-                PASSWORD);
     }
 
     /** Runs the JDK's keytool. */

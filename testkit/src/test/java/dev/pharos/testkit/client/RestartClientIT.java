@@ -3,6 +3,7 @@ package dev.pharos.testkit.client;
 import static dev.pharos.testkit.client.SeenInstance.addresses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.testkit.cluster.Repetitions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock("clients, second lane")
 @Order(1)
 final class RestartClientIT {
-    private static final int KILLS = 10;
+    private static final int KILLS = Repetitions.of(3, 10);
     private static final String SERVICE = "restarts";
     private static final List<ClientRelease> RELEASES =
             List.of(ClientRelease.NACOS_2_5, ClientRelease.NACOS_1_4, ClientRelease.NACOS_1_1);

@@ -141,14 +141,14 @@ final class ClocksFaultIT {
         assertThat(curls).allSatisfy(curl -> assertThat(history(curl, "order")).isEqualTo(history));
     }
 
-    /** Each node is killed in turn, leaders and followers. */
+    /** The node whose clock is ahead is killed; in long runs each node in turn. */
     @Test
-    void survivesTheDeathOfEachNodeDuringHeartbeatsAndWrites() throws Exception {
+    void survivesTheDeathOfANodeDuringHeartbeatsAndWrites() throws Exception {
         List<String> ips = IntStream.range(0, 20).mapToObj(i -> "20.18.3." + i).toList();
         try (RoundRobin proxy = new RoundRobin(cluster.nodes());
                 HeartbeatClients beats = new HeartbeatClients(proxy.address(), "beating", ips)) {
             awaitEverywhere("beating", new TreeSet<>(ips));
-            for (NodeProcess victim : cluster.nodes()) {
+            for (NodeProcess victim : cluster.nodes().subList(0, Repetitions.of(1, 3))) {
                 List<NodeProcess> others =
                         cluster.nodes().stream().filter(node -> node != victim).toList();
                 try (InstanceMonitor monitor =

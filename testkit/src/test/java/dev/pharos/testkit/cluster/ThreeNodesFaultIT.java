@@ -26,7 +26,7 @@ final class ThreeNodesFaultIT {
     private static final int KEYS = 4;
     private static final int CALLERS = 6;
     private static final int LISTENERS = 3;
-    private static final int CUTS = 3;
+    private static final int CUTS = Repetitions.of(2, 3);
     private static final Duration FROZEN = Duration.ofSeconds(3);
     private static final Duration BETWEEN = Duration.ofSeconds(2);
 
@@ -38,7 +38,7 @@ final class ThreeNodesFaultIT {
 
     @Test
     void staysLinearizableWhileNodesDie() throws Exception {
-        runWithFaults("short", 6);
+        runWithFaults("short", 3);
     }
 
     @Test

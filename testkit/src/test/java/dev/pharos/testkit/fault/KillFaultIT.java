@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.Repetitions;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Test;
 final class KillFaultIT {
     private static final int WRITERS = 64;
     private static final int KEYS_EACH = 10;
-    private static final int KILLS = 5;
+    private static final int KILLS = Repetitions.of(2, 5);
     private static final int ANSWERED_EACH = 1_500;
     private static final int PAST_READ = 10;
     private static final Pattern ID = Pattern.compile("\"id\":\"(\\d+)\"");

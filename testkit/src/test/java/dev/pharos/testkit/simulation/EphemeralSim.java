@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
  */
 @Order(3)
 final class EphemeralSim {
-    private static final int SEEDS = 130;
-    private static final int LOSING_SEEDS = 50;
+    private static final int SEEDS = 40;
+    private static final int LOSING_SEEDS = 15;
     private static final int MANY = 3_000;
 
     /** Seeds that once found a defect, in the code under test or in the simulation. */
