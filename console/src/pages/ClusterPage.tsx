@@ -55,7 +55,7 @@ export default function ClusterPage() {
               <>
                 <span className="address">{plain(node.address)}</span>
                 {node.self && <span className="muted"> {t('this one')}</span>}
-                {!node.reachable && <div className="problem">{plain(t.server(node.problem))}</div>}
+                {node.problem && <div className="problem">{plain(t.server(node.problem))}</div>}
               </>
             ),
           },

@@ -110,7 +110,12 @@ final class HttpApis {
         this.services = apis.services();
         this.info = apis.info();
         this.settings = info.settings();
-        this.health = new NodeHealth(apis::refusal, services.staleReason(), info.findings()::now);
+        this.health =
+                new NodeHealth(
+                        apis::refusal,
+                        services.staleReason(),
+                        info.unreadyReason(),
+                        info.findings()::now);
         AccountServices accounts = services.accounts();
         this.authenticator =
                 new HttpAuthenticator(

@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap;
 
+import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.grpc.GrpcServer;
 import dev.pharos.server.api.grpc.PayloadHandler;
@@ -14,6 +15,7 @@ import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
 import dev.pharos.server.cluster.StandaloneCluster;
+import dev.pharos.server.cluster.TroubleHandler;
 import dev.pharos.server.cluster.replication.EphemeralReplication;
 import dev.pharos.server.cluster.replication.EphemeralSnapshots;
 import dev.pharos.server.healthcheck.HealthCheckScheduler;
@@ -54,6 +56,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Builds and runs one node with plain constructors, in the order in which its parts start; closing
@@ -356,6 +359,7 @@ public final class NodeAssembly implements AutoCloseable {
                 endpoints,
                 settings,
                 view,
+                handleTrouble(log, stateMachines),
                 connections ->
                         clientDirectory(
                                 new LocalClients(
@@ -371,6 +375,24 @@ public final class NodeAssembly implements AutoCloseable {
                 components.findings(),
                 this::metricsPage,
                 console);
+    }
+
+    /** Returns why clients should use another node. */
+    private Supplier<Optional<Fault>> handleTrouble(DurableLog log, StateMachines stateMachines) {
+        if (components.cluster().isEmpty() || log.health().isEmpty()) {
+            return Optional::empty;
+        }
+        TroubleHandler handler =
+                components
+                        .cluster()
+                        .get()
+                        .handleTrouble(
+                                runtime,
+                                new TroubleHandler.Sources(
+                                        log.refusal(), log.health().get(), log.raft()));
+        closing.push(handler::close);
+        stateMachines.refuseOutdatedReadsWhile(() -> handler.unreadyReason().isPresent());
+        return handler::unreadyReason;
     }
 
     private ClientDirectory clientDirectory(ClientDirectory here) {

@@ -1,17 +1,20 @@
 package dev.pharos.server.bootstrap;
 
+import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.FormationControl;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * Information of this node that the APIs report.
  *
+ * @param unreadyReason why clients should use another node
  * @param clientDirectory creates the directory of clients on all nodes, given the connections of
  *     this one
  * @param metrics page of metrics for Prometheus; blocks for a moment
@@ -21,6 +24,7 @@ record NodeInfo(
         AdvertisedEndpoints endpoints,
         Settings settings,
         ClusterView view,
+        Supplier<Optional<Fault>> unreadyReason,
         Function<ClientDirectory.Connections, ClientDirectory> clientDirectory,
         FormationControl formation,
         Findings findings,

@@ -71,6 +71,7 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
             ClusterFormation.Waiting.briefly("this node is starting");
     private volatile Optional<SeedNodes> excluded = Optional.empty();
     private volatile StateMemoryLimits peerMemoryLimits = StateMemoryLimits.NONE;
+    private volatile String trouble = "";
     private Removal removal = Removal.NONE;
     private long changeNotBeforeMillis;
 
@@ -228,6 +229,14 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
     /** Returns the status of the cluster. */
     public ClusterView view() {
         return view;
+    }
+
+    /** Tells all nodes why this one is not fit to lead or to take clients; empty if it is. */
+    public void reportTrouble(String text) {
+        if (!text.equals(trouble)) {
+            trouble = text;
+            requestRound();
+        }
     }
 
     /** Returns the lowest memory limits of all other nodes. */
@@ -536,14 +545,15 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         ClusterStateFile.Content content = stateFile.content();
         NodeReport own =
                 new NodeReport(
-                        content.cluster(),
-                        seedList.seeds(),
-                        seedList.source(),
-                        empty && content.stage() == Stage.NONE,
-                        excluded,
-                        status(),
-                        voters(),
-                        Optional.of(memory.own()));
+                                content.cluster(),
+                                seedList.seeds(),
+                                seedList.source(),
+                                empty && content.stage() == Stage.NONE,
+                                excluded,
+                                status(),
+                                voters(),
+                                Optional.of(memory.own()))
+                        .withTrouble(trouble);
         return new ClusterObservation(
                 self, own, seedList, reports.statuses(seeds(), self::isSameRun));
     }

@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster;
 
+import com.alipay.sofa.jraft.Node;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.ClusterMembership.MembershipStatus;
@@ -89,7 +90,9 @@ final class MembershipView implements ClusterView {
                 self.peerPort(),
                 PeerLiveness.UP,
                 Duration.ZERO,
-                observation.isUnlisted() ? "not in " + observation.seedList().source() : "",
+                observation.isUnlisted()
+                        ? "not in " + observation.seedList().source()
+                        : observation.own().trouble(),
                 observation.own().status());
     }
 
@@ -106,7 +109,7 @@ final class MembershipView implements ClusterView {
                         .orElseGet(() -> seed.seed().peerPort(current.portOffset())),
                 liveness(seed, since),
                 since,
-                seed.problem().text(),
+                seed.report().map(NodeReport::trouble).orElse(seed.problem().text()),
                 seed.report()
                         .flatMap(NodeReport::status)
                         .or(

@@ -26,6 +26,8 @@ import java.util.Optional;
  * @param voters the voting members that it knows
  * @param memory its memory limits; absent in reports of earlier versions, which ignore this field
  * @param level number of its {@link FeatureLevel}; a report without one has the first level
+ * @param trouble why it is not fit to lead or to take clients; empty if it is, and in reports of
+ *     earlier versions
  */
 record NodeReport(
         Optional<String> cluster,
@@ -36,7 +38,8 @@ record NodeReport(
         Optional<RaftStatus> status,
         List<NodeId> voters,
         Optional<StateMemoryLimits> memory,
-        int level) {
+        int level,
+        String trouble) {
     private static final int VERSION = 1;
 
     NodeReport {
@@ -62,7 +65,13 @@ record NodeReport(
                 status,
                 voters,
                 memory,
-                FeatureLevel.CURRENT.number());
+                FeatureLevel.CURRENT.number(),
+                "");
+    }
+
+    NodeReport withTrouble(String text) {
+        return new NodeReport(
+                cluster, seeds, source, empty, excluded, status, voters, memory, level, text);
     }
 
     /**
@@ -86,7 +95,7 @@ record NodeReport(
                                         Duration.ZERO,
                                         Duration.ZERO));
         return new NodeReport(
-                cluster, seeds, source, empty, excluded, rough, voters, memory, level);
+                cluster, seeds, source, empty, excluded, rough, voters, memory, level, trouble);
     }
 
     byte[] encode() {
@@ -101,6 +110,7 @@ record NodeReport(
         out.each(voters, (o, id) -> o.text(id.value()));
         out.optional(memory, NodeReport::write);
         out.int32(level);
+        out.text(trouble);
         return out.toBytes();
     }
 
@@ -136,7 +146,8 @@ record NodeReport(
                 in.optional(NodeReport::raftStatus),
                 in.each(NodeReport::id),
                 in.hasMore() ? in.optional(NodeReport::memory) : Optional.empty(),
-                in.hasMore() ? in.int32() : FeatureLevel.FIRST.number());
+                in.hasMore() ? in.int32() : FeatureLevel.FIRST.number(),
+                in.hasMore() ? in.text() : "");
     }
 
     private static SeedNodes nodes(ByteReader in) {

@@ -3,16 +3,41 @@ package dev.pharos.server.spi;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Tells whether this node has caught up with the replicated log since it started. Until then it
- * must not answer that something does not exist, because it may only be missing here. Thread: any;
- * never blocks.
+ * Tells whether this node has caught up with the log and keeps up with it. Otherwise it must not
+ * answer that something does not exist, because it may only be missing here. Thread: any; never
+ * blocks.
  */
 public interface CatchUpStatus {
     /** Status of a node that has no log to catch up with. */
     CatchUpStatus CAUGHT_UP = Optional::empty;
+
+    /** Returns the status with these two reasons. */
+    static CatchUpStatus of(Supplier<Optional<Fault>> stale, Supplier<Optional<Fault>> incomplete) {
+        return new CatchUpStatus() {
+            @Override
+            public Optional<Fault> staleReason() {
+                return stale.get();
+            }
+
+            @Override
+            public Optional<Fault> incompleteReason() {
+                return incomplete.get();
+            }
+        };
+    }
+
+    /**
+     * Returns a status in which an incomplete state also counts as stale while the condition holds.
+     */
+    default CatchUpStatus strictWhile(BooleanSupplier condition) {
+        return of(
+                () -> condition.getAsBoolean() ? incompleteReason() : staleReason(),
+                this::incompleteReason);
+    }
 
     /**
      * Returns why the state here may be older than what this node showed before its restart; empty

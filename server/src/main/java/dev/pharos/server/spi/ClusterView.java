@@ -3,6 +3,7 @@ package dev.pharos.server.spi;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -51,26 +52,29 @@ public interface ClusterView {
         }
 
         /**
-         * Finds a reachable node that can answer requests that this one cannot: the leader, or a
-         * follower of a leader that only this node cannot reach. Followers do not notice the death
-         * of their leader at once, so they count only after a while.
+         * Finds another node without trouble that can answer requests that this one cannot: the
+         * leader, or else a follower.
          */
         public Optional<Node> findAnswering() {
-            return others(RaftRole.LEADER)
+            return fitOthers(RaftRole.LEADER)
                     .findFirst()
                     .or(
                             () ->
-                                    others(RaftRole.FOLLOWER)
-                                            .filter(this::followsDistantLeader)
+                                    fitOthers(RaftRole.FOLLOWER)
+                                            .filter(this::followsLivingLeader)
                                             .findFirst());
         }
 
-        private Stream<Node> others(RaftRole role) {
+        /** Finds the follower without trouble that has applied most of the log. */
+        public Optional<Node> findSuccessor() {
+            return fitOthers(RaftRole.FOLLOWER)
+                    .max(Comparator.comparingLong(node -> node.status().orElseThrow().applied()));
+        }
+
+        private Stream<Node> fitOthers(RaftRole role) {
             return nodes.stream()
-                    .filter(
-                            node ->
-                                    node.liveness() == PeerLiveness.UP
-                                            && !node.id().equals(Optional.of(self)))
+                    .filter(node -> node.liveness() == PeerLiveness.UP && node.problem().isEmpty())
+                    .filter(node -> !node.id().equals(Optional.of(self)))
                     .filter(
                             node ->
                                     node.status()
@@ -78,12 +82,18 @@ public interface ClusterView {
                                             .isPresent());
         }
 
-        private boolean followsDistantLeader(Node follower) {
+        /**
+         * Followers do not notice the death of their leader at once, so one that is out of reach
+         * here counts only after a while.
+         */
+        private boolean followsLivingLeader(Node follower) {
             return follower.status()
                     .flatMap(RaftStatus::leader)
                     .flatMap(this::find)
-                    .filter(leader -> leader.liveness() != PeerLiveness.UP)
-                    .filter(leader -> leader.since().compareTo(LEADER_LOSS_KNOWN) > 0)
+                    .filter(
+                            leader ->
+                                    leader.liveness() == PeerLiveness.UP
+                                            || leader.since().compareTo(LEADER_LOSS_KNOWN) > 0)
                     .isPresent();
         }
 
@@ -108,7 +118,8 @@ public interface ClusterView {
      * @param grpcPort as reported by the node, or else derived from the defaults, like the other
      *     ports
      * @param since how long {@code liveness} has not changed
-     * @param problem why the node cannot be reached; empty if it can
+     * @param problem why the node cannot be reached, or else the trouble that it reports; empty if
+     *     neither
      * @param status its last reported Raft status; absent before the first report
      */
     record Node(

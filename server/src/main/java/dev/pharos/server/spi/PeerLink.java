@@ -65,6 +65,14 @@ public interface PeerLink {
     /** Returns whether the node is connected, so that a message may arrive. */
     boolean reaches(NodeId peer);
 
+    /**
+     * Returns what operators call a node, this one included: its address if that is known, else its
+     * id.
+     */
+    default String nameOf(NodeId node) {
+        return node.value();
+    }
+
     /** Sends a message without waiting for an answer, or drops it. */
     void send(NodeId peer, Topic topic, byte[] message);
 

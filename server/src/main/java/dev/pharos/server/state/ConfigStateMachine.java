@@ -92,6 +92,10 @@ public final class ConfigStateMachine implements ConfigReplica {
         catchUp = status;
     }
 
+    CatchUpStatus catchUpStatus() {
+        return catchUp;
+    }
+
     Optional<Fault> staleReason() {
         return catchUp.staleReason();
     }

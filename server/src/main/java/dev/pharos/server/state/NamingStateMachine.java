@@ -42,6 +42,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -68,15 +69,13 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
 
     private static final String OTHER_REASONS = ", or another reason at the same time";
 
-    /** Longer than any delay that mere load causes. */
-    private static final long FROZEN_MILLIS = 4_000;
-
     private final NodeRuntime runtime;
     private final StateSettings settings;
     private final NamingState state;
     private final ReplicatedNamingState replicatedNamingState;
     private final PushDispatcher dispatcher;
     private final Executor loop;
+    private final SuspensionDetector suspensions;
     private final ServiceViews views = new ServiceViews(this::refMillis);
     private final UnhealthySince unhealthySince = new UnhealthySince();
     private volatile long bytes;
@@ -108,6 +107,7 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
         this.replicatedNamingState = new ReplicatedNamingState(state);
         this.dispatcher = dispatcher;
         this.loop = runtime.loop("naming");
+        this.suspensions = new SuspensionDetector(settings.sweepInterval());
         this.refOffsetMillis = new AtomicLong(runtime.millis() - runtime.steadyMillis());
         this.queue = new SingleWriterQueue("naming", settings.queueCapacity(), loop, this::publish);
     }
@@ -136,7 +136,8 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
     public void start() {
         long now = runtime.steadyMillis();
         var _ = postVoid(() -> restartTimeouts(now));
-        sweepNext(now);
+        var _ = suspensions.tick(now);
+        sweepNext();
     }
 
     /** Restarts the heartbeat timeouts of all clients. */
@@ -158,11 +159,27 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
         catchUp = status;
     }
 
+    CatchUpStatus catchUpStatus() {
+        return catchUp;
+    }
+
     /** Applies a command of a client that this node owns. */
     public CompletionStage<NamingOutcome> submit(EphemeralCommand command) {
-        return command instanceof EphemeralCommand.Disconnect gone
-                ? disconnect(gone.client(), Optional.empty(), gone.atMillis())
-                : queue.post(() -> apply(command));
+        return switch (command) {
+            case EphemeralCommand.Disconnect gone ->
+                    disconnect(gone.client(), Optional.empty(), gone.atMillis());
+            case EphemeralCommand.Renew _ when isResuming() ->
+                    CompletableFuture.completedStage(NamingOutcome.DONE);
+            default -> queue.post(() -> apply(command));
+        };
+    }
+
+    /**
+     * Returns whether this process has just stood still. A heartbeat that it reads now may be of a
+     * client that has ended since.
+     */
+    public boolean isResuming() {
+        return suspensions.isResuming(runtime.steadyMillis());
     }
 
     /**
@@ -500,26 +517,26 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
         return bytes;
     }
 
-    private void sweepNext(long nowMillis) {
-        runtime.after(settings.sweepInterval(), loop, () -> sweep(nowMillis));
+    private void sweepNext() {
+        runtime.after(settings.sweepInterval(), loop, this::sweep);
     }
 
     /**
      * Removes clients without heartbeats. After this node was frozen, their timeouts start anew
      * instead, because it could not receive heartbeats.
      */
-    private void sweep(long lastMillis) {
+    private void sweep() {
         long now = runtime.steadyMillis();
-        long lateMillis = now - lastMillis - settings.sweepInterval().toMillis();
-        if (lateMillis > FROZEN_MILLIS) {
+        OptionalLong stoodStill = suspensions.tick(now);
+        if (stoodStill.isPresent()) {
             LOG.warn(
                     "this node stood still for {} ms, so all heartbeat timeouts start anew",
-                    lateMillis);
+                    stoodStill.getAsLong());
             var _ = postVoid(() -> restartTimeouts(now));
         } else {
             sweep(new EphemeralCommand.Sweep(now));
         }
-        sweepNext(now);
+        sweepNext();
     }
 
     private void sweep(EphemeralCommand.Sweep sweep) {

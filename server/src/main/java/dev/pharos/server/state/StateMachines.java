@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 /**
  * The state machines of a node. Passes committed commands to the one that they belong to, and takes
@@ -73,6 +74,15 @@ public record StateMachines(
         configs.setCatchUpStatus(status);
         naming.setCatchUpStatus(status);
         subjects.forEach(one -> one.setCatchUpStatus(status));
+    }
+
+    /**
+     * Refuses reads of configurations and services that may be outdated while the condition holds.
+     * Order: after the status was set.
+     */
+    public void refuseOutdatedReadsWhile(BooleanSupplier condition) {
+        configs.setCatchUpStatus(configs.catchUpStatus().strictWhile(condition));
+        naming.setCatchUpStatus(naming.catchUpStatus().strictWhile(condition));
     }
 
     /** Returns why the durable state here may be outdated; empty if it is not. */

@@ -39,7 +39,12 @@ public record InMemoryStorage(ConfigHistoryStore historyStore) implements Durabl
 
     static DurableLog withoutBackups(CommandLog commands) {
         return new DurableLog(
-                commands, InMemoryStorage::refused, new NoRaft(), Optional::empty, Optional::empty);
+                commands,
+                InMemoryStorage::refused,
+                new NoRaft(),
+                Optional.empty(),
+                Optional::empty,
+                Optional::empty);
     }
 
     private static <T> CompletionStage<T> refused() {

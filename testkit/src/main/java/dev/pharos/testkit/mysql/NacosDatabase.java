@@ -58,7 +58,8 @@ public final class NacosDatabase {
         return settings.map(setting -> "--set=" + setting).toArray(String[]::new);
     }
 
-    private static List<String> settings(String url, String user) {
+    /** Returns the settings of a cluster's node, each as {@code key=value}. */
+    public static List<String> settings(String url, String user) {
         return List.of(
                 "db.num=1",
                 "db.url.0=" + url,

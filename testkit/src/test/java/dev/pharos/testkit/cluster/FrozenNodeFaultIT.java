@@ -6,12 +6,13 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that a suspended node does not take the time in which it could not receive heartbeats for
- * the silence of its clients.
+ * the silence of its clients, nor old heartbeats for new ones.
  */
 @Order(3)
 final class FrozenNodeFaultIT {
@@ -38,13 +39,29 @@ final class FrozenNodeFaultIT {
                 Curl curl = new Curl(node.address())) {
             curl.ask("POST", "/v1/ns/instance", INSTANCE);
             node.freeze();
+            var oldHeartbeat =
+                    CompletableFuture.supplyAsync(
+                            () -> beat(curl, "20.18.7.11"), Thread::startVirtualThread);
             await().during(FROZEN).until(node::isRunning);
             node.thaw();
+
+            assertThat(oldHeartbeat.join())
+                    .as("a client that lives would register")
+                    .contains("20404");
+            assertThat(curl.instances("frozen")).doesNotContain("20.18.7.11");
 
             await().during(WATCHED)
                     .until(() -> curl.healthyInstances("frozen").contains("20.18.7.10"));
             assertThat(node.output()).contains("stood still");
+            await().until(() -> beat(curl, "20.18.7.11").contains("10200"));
+            assertThat(curl.instances("frozen")).contains("20.18.7.11");
         }
+    }
+
+    private static String beat(Curl curl, String ip) {
+        String beat =
+                "{\"ip\":\"" + ip + "\",\"port\":8080,\"serviceName\":\"DEFAULT_GROUP@@frozen\"}";
+        return curl.ask("PUT", "/v1/ns/instance/beat", "serviceName", "frozen", "beat", beat);
     }
 
     /** The suspended node was the leader when it last reported its role. */

@@ -10,15 +10,18 @@ import java.util.function.Supplier;
 /**
  * Health of a node. One that refuses durable writes, because its disk is full for example, still
  * serves reads and ephemeral instances; to take it out of service or to restart it would make
- * things worse. So it stays ready, and reports what it refuses.
+ * things worse. So it stays ready unless another node can serve its clients, and reports what it
+ * refuses.
  *
  * @param refusal returns why durable writes are refused now, if they are
  * @param staleReason returns why durable data cannot be read now, if so
+ * @param unreadyReason returns why clients should use another node, if they should
  * @param findings other problems that an operator should solve, although the node is up
  */
 public record NodeHealth(
         Supplier<Optional<Fault>> refusal,
         Supplier<Optional<Fault>> staleReason,
+        Supplier<Optional<Fault>> unreadyReason,
         Supplier<List<Finding>> findings) {
 
     private static final String UP = "UP";
@@ -39,7 +42,7 @@ public record NodeHealth(
 
     /** Returns the reason when the node does not offer all its functions. */
     private Optional<Fault> reason() {
-        return staleReason.get().or(refusal);
+        return staleReason.get().or(refusal).or(unreadyReason);
     }
 
     /** Returns the whole health document, in the format of Spring. */

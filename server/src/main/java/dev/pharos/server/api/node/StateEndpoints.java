@@ -12,6 +12,7 @@ import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.ResultCode;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.api.response.ResultsV1;
 import java.util.List;
@@ -43,14 +44,17 @@ public record StateEndpoints(
                                 "/v3/admin/core/state/liveness")
                         .immediate(request -> health(request, Optional.empty())),
                 // The maintainer client of 3.0 looks below ops.
-                get(ANYONE, "Answers if the node serves, and names what it cannot do now")
+                get(
+                                ANYONE,
+                                "Names what the node cannot do now; 503 if clients should use"
+                                        + " another node")
                         .at(
                                 "/v1/console/health/readiness",
                                 "/v2/console/health/readiness",
                                 "/v3/console/health/readiness",
                                 "/v3/admin/core/state/readiness",
                                 "/v3/admin/core/ops/readiness")
-                        .immediate(request -> health(request, health.limitation())),
+                        .immediate(this::readiness),
                 get(ANYONE, "Answers UP, or DOWN and the reason why durable writes are refused")
                         .at("/v1/cs/health")
                         .immediate(_ -> writeHealth()),
@@ -76,6 +80,17 @@ public record StateEndpoints(
                         .at("/v1/cmdb/ops/label")
                         .takes(text("entry").optional(), text("label").optional())
                         .immediate(_ -> HttpResponse.empty(200)));
+    }
+
+    private HttpResponse readiness(Request request) {
+        Optional<String> unready =
+                health.unreadyReason().get().map(fault -> "not ready: " + fault.message());
+        if (unready.isEmpty()) {
+            return health(request, health.limitation());
+        }
+        return request.api() == Api.CONSOLE_V1
+                ? HttpResponse.text(503, unready.get())
+                : Results.refusal(503, ResultCode.SERVER_ERROR, unready.get());
     }
 
     private static HttpResponse health(Request request, Optional<String> limitation) {

@@ -10,16 +10,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Returns whether this node has caught up with the cluster's log since it started. Before that, its
- * state is empty or as old as its last stop, and it cannot know what is missing. A node that
- * belongs to no cluster yet never counts as caught up, because there may be one to join.
+ * Tells whether this node has caught up with the cluster's log since it started, and keeps up.
+ * Before that, its state is empty or as old as its last stop, and it cannot know what is missing. A
+ * node that belongs to no cluster yet never counts as caught up, because there may be one to join.
  */
 public final class CatchUp implements CatchUpStatus {
     private static final Duration RETRY = Duration.ofMillis(50);
-    private static final Fault CATCHING_UP =
-            new Fault.Unavailable(
-                    "this node is catching up with the cluster",
-                    "try again in a moment, or use another node");
 
     private final NodeRuntime runtime;
     private final RaftLog log;
@@ -71,13 +67,38 @@ public final class CatchUp implements CatchUpStatus {
 
     @Override
     public Optional<Fault> staleReason() {
-        return log.appliedIndex().isRestored() ? Optional.empty() : incompleteReason();
+        return log.appliedIndex().isRestored() ? Optional.empty() : startReason();
     }
 
     @Override
     public Optional<Fault> incompleteReason() {
+        return startReason().or(log.health()::lag);
+    }
+
+    /** Returns why the node has not caught up since its start. */
+    private Optional<Fault> startReason() {
         return filled.isDone()
                 ? Optional.empty()
-                : Optional.of(cluster.view().now().refusal().orElse(CATCHING_UP));
+                : cluster.view().now().refusal().or(() -> Optional.of(catchingUp()));
+    }
+
+    private Fault catchingUp() {
+        return new Fault.Unavailable(
+                "node " + cluster.self().address() + " is catching up with the cluster",
+                "try again in a moment, or use another node");
+    }
+
+    /**
+     * Returns the status for configurations, which are also in doubt without a leader, as clients
+     * take a 404 for a removal. Services are not: ephemeral instances must be served without a
+     * majority.
+     */
+    public CatchUpStatus ofConfigs() {
+        return CatchUpStatus.of(
+                this::staleReason, () -> incompleteReason().or(this::isolationReason));
+    }
+
+    private Optional<Fault> isolationReason() {
+        return log.health().isolation().map(own -> cluster.view().now().refusal().orElse(own));
     }
 }

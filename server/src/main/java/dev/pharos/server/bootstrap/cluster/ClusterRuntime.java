@@ -12,6 +12,7 @@ import dev.pharos.server.cluster.NoLeaderReason;
 import dev.pharos.server.cluster.SeedList;
 import dev.pharos.server.cluster.SeedListReader;
 import dev.pharos.server.cluster.SeedListWatcher;
+import dev.pharos.server.cluster.TroubleHandler;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.cluster.transport.PeerSettings;
@@ -281,6 +282,11 @@ public final class ClusterRuntime implements AutoCloseable {
     /** Returns the operator's control over the formation of the cluster. */
     public FormationControl formation() {
         return membership;
+    }
+
+    /** Starts to handle the trouble of this node. */
+    public TroubleHandler handleTrouble(NodeRuntime runtime, TroubleHandler.Sources sources) {
+        return TroubleHandler.start(runtime, membership, sources);
     }
 
     /** Returns the explanation for a missing leader. */

@@ -68,7 +68,8 @@ public record DataFolderStorage(
             join(log, cluster.get(), hasData);
             awaitCatchUp(runtime, log, cluster.get(), state);
         }
-        return new DurableLog(log, log, log, log::status, log::refusal);
+        return new DurableLog(
+                log, log, log, cluster.map(_ -> log.health()), log::status, log::refusal);
     }
 
     private static void join(RaftLog log, ClusterRuntime cluster, boolean hasData)
@@ -89,6 +90,7 @@ public record DataFolderStorage(
             NodeRuntime runtime, RaftLog log, ClusterRuntime cluster, StateMachines state) {
         CatchUp catchUp = new CatchUp(runtime, log, cluster);
         state.setCatchUpStatus(catchUp);
+        state.configs().setCatchUpStatus(catchUp.ofConfigs());
         catchUp.start();
         catchUp.await(CATCH_UP_MAX);
     }

@@ -5,6 +5,7 @@ import dev.pharos.server.spi.BackupSource;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.DatabaseControl;
+import dev.pharos.server.spi.MemberHealth;
 import dev.pharos.server.spi.NacosAccounts;
 import dev.pharos.server.spi.RaftControl;
 import dev.pharos.server.state.LevelGate;
@@ -19,6 +20,7 @@ import java.util.function.Supplier;
  *     commands
  * @param services log of all other commands, whose barrier does not wait for a database
  * @param raft control over this member of the Raft group
+ * @param health health of this member; absent if the node runs alone
  * @param status status of this member in its Raft group, if it has one
  * @param refusal reason why the log refuses writes now, if it does
  * @param accounts accounts in the tables of a Nacos, if there is a database
@@ -29,6 +31,7 @@ public record DurableLog(
         CommandLog services,
         BackupSource backups,
         RaftControl raft,
+        Optional<MemberHealth> health,
         Supplier<Optional<RaftStatus>> status,
         Supplier<Optional<Fault>> refusal,
         Optional<NacosAccounts> accounts,
@@ -38,6 +41,7 @@ public record DurableLog(
             CommandLog commands,
             BackupSource backups,
             RaftControl raft,
+            Optional<MemberHealth> health,
             Supplier<Optional<RaftStatus>> status,
             Supplier<Optional<Fault>> refusal) {
         this(
@@ -46,6 +50,7 @@ public record DurableLog(
                 commands,
                 backups,
                 raft,
+                health,
                 status,
                 refusal,
                 Optional.empty(),
@@ -60,6 +65,7 @@ public record DurableLog(
                 gate.guard(services),
                 backups,
                 raft,
+                health,
                 status,
                 refusal,
                 accounts,

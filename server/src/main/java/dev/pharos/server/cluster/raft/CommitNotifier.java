@@ -50,6 +50,11 @@ final class CommitNotifier {
         sendNotice(peer, follower);
     }
 
+    /** Returns the index of the last entry that the follower has confirmed. */
+    long matched(String peer) {
+        return follower(peer).matchedIndex();
+    }
+
     private Follower follower(String peer) {
         return followers.computeIfAbsent(peer, _ -> new Follower());
     }
@@ -94,6 +99,10 @@ final class CommitNotifier {
                                             : request.getEntries(count - 1).getTerm())
                             .setCommittedIndex(0)
                             .build();
+        }
+
+        synchronized long matchedIndex() {
+            return matched.getPrevLogIndex();
         }
 
         synchronized void announced(long last, long index) {

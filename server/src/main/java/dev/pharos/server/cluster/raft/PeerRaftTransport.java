@@ -33,6 +33,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +61,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
     private volatile @Nullable Served served;
     private volatile long heardMillis;
     private volatile long sentMillis;
+    private final AtomicLong leaderCommitted = new AtomicLong();
 
     private record Served(RaftServerService member, VoteStorage votes) {
         /**
@@ -103,6 +105,22 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
         return sentMillis;
     }
 
+    /** Returns the highest index that a leader, this node or another, has called committed. */
+    long leaderCommitted() {
+        return leaderCommitted.get();
+    }
+
+    private void noteCommitted(long index) {
+        if (index > leaderCommitted.get()) {
+            leaderCommitted.accumulateAndGet(index, Math::max);
+        }
+    }
+
+    /** Returns the index up to which a follower has confirmed that it has this node's log. */
+    long matched(NodeId follower) {
+        return notifier.matched(follower.value());
+    }
+
     @Override
     public void serve(RaftServerService member, VoteStorage votes) {
         served = new Served(member, votes);
@@ -126,6 +144,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
             return ask(peer, request, timeout);
         }
         sentMillis = runtime.steadyMillis();
+        noteCommitted(append.getCommittedIndex());
         notifier.sent(peer, append);
         return ask(peer, request, timeout)
                 .thenApply(
@@ -238,6 +257,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
         return switch (request) {
             case AppendEntriesRequest append -> {
                 heardMillis = runtime.steadyMillis();
+                noteCommitted(append.getCommittedIndex());
                 yield Optional.ofNullable(
                         node.handleAppendEntriesRequest(
                                 append,
@@ -254,6 +274,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
                                     now, closure(reply, TimeoutNowResponse.getDefaultInstance())));
             case InstallSnapshotRequest install -> {
                 heardMillis = runtime.steadyMillis();
+                noteCommitted(install.getMeta().getLastIncludedIndex());
                 yield Optional.ofNullable(
                         node.handleInstallSnapshot(
                                 install,

@@ -20,6 +20,7 @@ import dev.pharos.server.spi.BackupSource;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.CommitHandler;
+import dev.pharos.server.spi.MemberHealth;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.PeerLink;
 import dev.pharos.server.spi.RaftControl;
@@ -63,7 +64,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     private final Subjects subjects;
     private final Executor loop;
     private final ApplyBacklog backlog = new ApplyBacklog();
-    private final WriteAvailability availability = new WriteAvailability();
+    private final WriteAvailability availability;
     private final NodeId self;
     private final LeaderTracker leaderTracker;
     private final ReadIndexBarrier readBarrier;
@@ -72,6 +73,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     private final DiskSpaceGuard diskGuard;
     private final AppliedIndexFile appliedIndex;
     private final Optional<ClusterParts> clusterParts;
+    private final Optional<MemberMonitor> monitor;
     private final LogStorage storage;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final RaftMember.Dependencies memberDependencies;
@@ -113,7 +115,10 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
 
     /** Components that exist only in a cluster. */
     private record ClusterParts(
-            ProposalForwarder forwarder, PeerRaftTransport transport, RaftGroup group) {}
+            ProposalForwarder forwarder,
+            PeerRaftTransport transport,
+            RaftGroup group,
+            MajorityCheck majority) {}
 
     private RaftLog(NodeRuntime runtime, RaftSettings settings, Dependencies dependencies)
             throws IOException {
@@ -122,7 +127,10 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         this.subjects = dependencies.subjects();
         this.loop = runtime.loop("log");
         this.self = new NodeId(settings.member().self());
-        this.leaderTracker = new LeaderTracker(runtime, self, dependencies.cluster());
+        Optional<String> name = dependencies.cluster().map(all -> all.link().nameOf(self));
+        this.availability = name.map(WriteAvailability::new).orElseGet(WriteAvailability::new);
+        this.leaderTracker =
+                new LeaderTracker(runtime, self, dependencies.cluster().map(this::withCatchUp));
         this.readBarrier =
                 new ReadIndexBarrier(
                         runtime, settings.timeout(), availability, leaderTracker, this::member);
@@ -146,6 +154,19 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                         availability,
                         WatchedFolder.of(home, dependencies.meter()),
                         proposals::run);
+        this.monitor =
+                clusterParts.map(
+                        all ->
+                                new MemberMonitor(
+                                        runtime,
+                                        name.orElseThrow(),
+                                        new MemberMonitor.Sources(
+                                                availability,
+                                                diskGuard,
+                                                dependencies.meter().writes(),
+                                                leaderTracker,
+                                                all.transport()),
+                                        this));
         this.storage =
                 dependencies
                         .storage()
@@ -186,7 +207,26 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         return new ClusterParts(
                 new ProposalForwarder(runtime, cluster.link(), this, subjects),
                 transport,
-                new RaftGroup(runtime, settings.member(), leaderTracker, transport, this));
+                new RaftGroup(runtime, settings.member(), leaderTracker, transport, this),
+                new MajorityCheck(runtime, self, cluster.link(), transport, leaderTracker));
+    }
+
+    /** A node that is elected counts as the leader only when a majority has caught up with it. */
+    private Cluster withCatchUp(Cluster cluster) {
+        return new Cluster(
+                cluster.link(),
+                () ->
+                        member().flatMap(
+                                        own ->
+                                                clusterParts.flatMap(
+                                                        all -> all.majority().cause(own)))
+                                .map(
+                                        cause ->
+                                                new NoLeaderReason(
+                                                        new Fault.Unavailable(
+                                                                cause, "try again in a moment"),
+                                                        NoLeaderReason.ELECTION_MILLIS))
+                                .orElseGet(cluster.noLeader()));
     }
 
     /**
@@ -226,6 +266,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     void beginInGroup(List<String> founders) throws IOException {
         begin(founders);
         startSnapshots();
+        monitor.orElseThrow().start(member().orElseThrow());
     }
 
     /** Returns this node's member of the group; absent until it has begun. */
@@ -253,7 +294,20 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
      * Returns the reason why this node refuses commands; absent if it accepts them. Thread: any.
      */
     public Optional<Fault> refusal() {
-        return Optional.ofNullable(availability.refusal());
+        return Optional.ofNullable(availability.refusal()).or(this::lagBehindLeader);
+    }
+
+    private Optional<Fault> lagBehindLeader() {
+        return monitor.flatMap(MemberMonitor::lagBehindLeader);
+    }
+
+    /**
+     * Returns the health of this node's member.
+     *
+     * @throws IllegalStateException if this node runs alone
+     */
+    public MemberHealth health() {
+        return monitor.orElseThrow(() -> new IllegalStateException("this node is alone"));
     }
 
     /** Returns role, term and indexes of this node in the group; absent if it is not a member. */
@@ -304,7 +358,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
         Proposal<O> proposal = new Proposal<>(command, subjects);
         diskGuard.checkSpace();
-        proposals.add(proposal);
+        // A caller is answered when this node has applied its command, which would take long.
+        lagBehindLeader().ifPresentOrElse(proposal::refuse, () -> proposals.add(proposal));
         return proposal.reply();
     }
 
@@ -398,10 +453,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         }
     }
 
-    /**
-     * Proposes an entry that another node has forwarded. While this disk is full it is refused, as
-     * another member may have space and lead.
-     */
+    /** Proposes an entry that another node has forwarded; refuses it while this disk is full. */
     void proposeForwarded(ByteBuffer entry, long term, Consumer<ProposalResult> done) {
         diskGuard.checkSpace();
         Fault refusal = availability.refusal();
@@ -416,19 +468,23 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         Optional<RaftMember> member = member();
         if (member.isEmpty()) {
             done.accept(ProposalResult.NOT_BEGUN);
-        } else {
-            member.get().propose(entry, term, status -> done.accept(ProposalResult.of(status)));
+            return;
         }
+        clusterParts
+                .flatMap(all -> all.majority().check(member.get()))
+                .ifPresentOrElse(
+                        done,
+                        () ->
+                                member.get()
+                                        .propose(
+                                                entry,
+                                                term,
+                                                status -> done.accept(ProposalResult.of(status))));
     }
 
-    /**
-     * Handles a full disk: a leader hands leadership over; a node alone fails its start, which
-     * would wait for space otherwise.
-     */
+    /** Fails the start of a node that runs alone, which would wait for disk space otherwise. */
     private void onFullDisk(String reason) {
-        if (leaderTracker.leadsOthers()) {
-            runtime.tasks().execute(this::transferLeadership);
-        } else if (clusterParts.isEmpty()) {
+        if (clusterParts.isEmpty()) {
             Fault refusal = new Fault.Unavailable(reason, "make room, then start it again");
             ready.completeExceptionally(new FaultException(refusal));
         }

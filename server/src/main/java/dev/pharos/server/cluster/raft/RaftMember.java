@@ -185,6 +185,23 @@ public final class RaftMember implements AutoCloseable {
         }
     }
 
+    /**
+     * Returns the index of the last entry of any kind that was handed over; 0 while this member
+     * stops.
+     */
+    public long applied() {
+        try {
+            return node.getLastAppliedLogIndex();
+        } catch (IllegalStateException _) { // as above
+            return 0;
+        }
+    }
+
+    /** Returns whether this member was elected, even if no entry of its term is committed yet. */
+    public boolean isElected() {
+        return node.isLeader(false);
+    }
+
     /** Returns the member that this one has voted for in its term; empty if for none. */
     public Optional<String> votedFor() {
         PeerId vote = raftStorageFactory.votes().getVotedFor();

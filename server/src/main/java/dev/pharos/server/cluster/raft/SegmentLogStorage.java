@@ -13,6 +13,7 @@ import dev.pharos.server.cluster.raft.storage.LogException;
 import dev.pharos.server.cluster.raft.storage.SegmentLog;
 import dev.pharos.server.cluster.raft.storage.SegmentLogSettings;
 import dev.pharos.server.metrics.LogMeter;
+import dev.pharos.server.metrics.WriteTimer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -39,6 +40,7 @@ public final class SegmentLogStorage implements LogStorage {
 
     private final Opening opening;
     private final DiskSpaceListener diskSpace;
+    private final WriteTimer writes;
     private volatile @Nullable Opened opened;
 
     /** Opens the segment files. */
@@ -71,10 +73,18 @@ public final class SegmentLogStorage implements LogStorage {
     /** Creates a storage that records the duration of syncs in {@code meter}. */
     public SegmentLogStorage(
             Path folder, SegmentLogSettings settings, LogMeter meter, DiskSpaceListener diskSpace) {
-        this(visitor -> SegmentLog.open(folder, settings, meter.syncs(), visitor), diskSpace);
+        this(
+                visitor -> SegmentLog.open(folder, settings, meter.syncs(), visitor),
+                diskSpace,
+                meter.writes());
     }
 
     SegmentLogStorage(Opening opening, DiskSpaceListener diskSpace) {
+        this(opening, diskSpace, new WriteTimer());
+    }
+
+    private SegmentLogStorage(Opening opening, DiskSpaceListener diskSpace, WriteTimer writes) {
+        this.writes = writes;
         this.opening = opening;
         this.diskSpace = diskSpace;
     }
@@ -216,7 +226,7 @@ public final class SegmentLogStorage implements LogStorage {
             return false;
         }
         try {
-            change.in(now.log);
+            timed(change, now.log);
             return true;
         } catch (LogException.Full e) {
             LOG.error("durable writes wait for disk space: {}", e.getMessage());
@@ -224,6 +234,15 @@ public final class SegmentLogStorage implements LogStorage {
             return changeWhenThereIsRoom(change, now);
         } catch (LogException e) {
             return refuse(e);
+        }
+    }
+
+    private void timed(Change change, SegmentLog log) throws LogException {
+        writes.begin();
+        try {
+            change.in(log);
+        } finally {
+            writes.end();
         }
     }
 

@@ -8,11 +8,25 @@ import org.jspecify.annotations.Nullable;
  * reason.
  */
 final class WriteAvailability {
+    private final String place;
     private int withoutRoom;
     private @Nullable Fault full;
     private @Nullable Fault leaving;
     private @Nullable Fault end;
     private volatile @Nullable Fault refusal;
+
+    /** Creates the state of a node that runs alone. */
+    WriteAvailability() {
+        this.place = "";
+    }
+
+    /**
+     * Creates the state of a cluster's node. Refusals name it, as callers may reach it through a
+     * proxy or another node.
+     */
+    WriteAvailability(String node) {
+        this.place = "node " + node + ": ";
+    }
 
     /** Returns the reason why commands are refused; null if they are accepted. */
     @Nullable Fault refusal() {
@@ -24,7 +38,7 @@ final class WriteAvailability {
      * the refusal can be seen.
      */
     synchronized void diskFull(Fault fault, Runnable first) {
-        full = fault;
+        full = named(fault);
         if (withoutRoom++ == 0) {
             first.run();
         }
@@ -49,7 +63,7 @@ final class WriteAvailability {
 
     /** Refuses new commands, while those in flight go on. */
     synchronized void stopAccepting(Fault fault) {
-        leaving = fault;
+        leaving = named(fault);
         update();
     }
 
@@ -65,9 +79,15 @@ final class WriteAvailability {
         if (end != null) {
             return false;
         }
-        end = fault;
+        end = named(fault);
         update();
         return true;
+    }
+
+    private Fault named(Fault fault) {
+        return fault instanceof Fault.Unavailable(String cause, String remedy)
+                ? new Fault.Unavailable(place + cause, remedy)
+                : fault;
     }
 
     private void update() {

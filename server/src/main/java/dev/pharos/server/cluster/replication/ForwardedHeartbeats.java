@@ -30,6 +30,9 @@ final class ForwardedHeartbeats {
     /** Keys per message; this many fit into one even with the longest names. */
     private static final int BATCH_MAX = 1 << 10;
 
+    /** Older heartbeats have waited through a suspension of the process, and prove nothing. */
+    private static final long AGE_MAX_MILLIS = 5_000;
+
     private final NodeRuntime runtime;
     private final PeerLink link;
     private final Duration interval;
@@ -57,12 +60,17 @@ final class ForwardedHeartbeats {
             waiting.add(key);
         }
         if (!planned.get() && planned.compareAndSet(false, true)) {
-            runtime.after(interval, loop, this::send);
+            long queuedMillis = runtime.steadyMillis();
+            runtime.after(interval, loop, () -> send(queuedMillis));
         }
     }
 
-    private void send() {
+    private void send(long queuedMillis) {
         planned.set(false);
+        if (runtime.steadyMillis() - queuedMillis > AGE_MAX_MILLIS) {
+            waiting.clear();
+            return;
+        }
         Map<NodeId, List<RegistrationKey>> each = new TreeMap<>();
         for (RegistrationKey key : waiting.stream().sorted().toList()) {
             waiting.remove(key);

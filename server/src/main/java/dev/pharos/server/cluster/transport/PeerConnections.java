@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Connections of this node to its peers. Each node connects to each other one, sends its own
@@ -198,6 +199,16 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     @Override
     public boolean reaches(NodeId peer) {
         return routes.containsKey(peer);
+    }
+
+    @Override
+    public String nameOf(NodeId node) {
+        return Stream.concat(
+                        Stream.of(self), status().stream().flatMap(one -> one.handshake().stream()))
+                .filter(one -> one.id().equals(node))
+                .map(one -> one.address().toString())
+                .findFirst()
+                .orElse(node.value());
     }
 
     @Override

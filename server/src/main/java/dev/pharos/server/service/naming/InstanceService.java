@@ -337,6 +337,11 @@ public final class InstanceService {
         writer.access().requireWrite(caller, service);
         Optional<Instance> known =
                 stateMachine.find(service).flatMap(view -> findRenewed(view, heartbeat));
+        // A client that lives sends another heartbeat, or registers when it hears that it is
+        // unknown.
+        if (stateMachine.isResuming()) {
+            return CompletableFuture.completedStage(answer(known.isPresent(), known));
+        }
         if (known.isPresent()) {
             renew(service, known.get());
             return CompletableFuture.completedStage(answer(true, known));

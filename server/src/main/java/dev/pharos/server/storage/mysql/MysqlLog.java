@@ -28,6 +28,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -86,7 +87,11 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile Optional<ChangeHints> hints = Optional.empty();
-    private volatile boolean isHinted;
+    private final AtomicLong hintsReceived = new AtomicLong();
+
+    /** Number of hints whose changes have been read. */
+    private volatile long hintsFollowed;
+
     private volatile boolean closed;
 
     /**
@@ -181,7 +186,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
     public void exchange(ChangeHints with) {
         with.onReceive(
                 () -> {
-                    isHinted = true;
+                    hintsReceived.incrementAndGet();
                     signal.release();
                 });
         hints = Optional.of(with);
@@ -236,7 +241,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
 
     @Override
     public Optional<Fault> incompleteReason() {
-        return applier.isCurrent() ? Optional.empty() : status.refusal();
+        return applier.isCurrent() && !isHinted() ? Optional.empty() : status.refusal();
     }
 
     /**
@@ -418,10 +423,10 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
 
     private void cycle(Session session) throws SQLException {
         signal.drainPermits(); // signals of finished work would only cause idle queries
-        if (queue.isEmpty() && barriers.isEmpty() && !isHinted && !closed) {
+        if (queue.isEmpty() && barriers.isEmpty() && !isHinted() && !closed) {
             pause(poll);
         }
-        isHinted = false;
+        long hinted = hintsReceived.get();
         status.begins();
         barriers.begin();
         List<Submission> group = queue.take();
@@ -430,7 +435,13 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         }
         write(session, group);
         status.rests();
+        hintsFollowed = hinted;
         barriers.complete(applier.settled());
+    }
+
+    /** Returns whether another node has announced a change that this one has not read yet. */
+    private boolean isHinted() {
+        return hintsReceived.get() > hintsFollowed;
     }
 
     /** Writes a group, or only finds out whether the database takes writes. */

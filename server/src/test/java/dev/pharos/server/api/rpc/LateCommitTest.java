@@ -78,6 +78,7 @@ final class LateCommitTest {
                     new DelayedBarrierLog(log.commands(), () -> caughtUp),
                     log.backups(),
                     log.raft(),
+                    log.health(),
                     log.status(),
                     log.refusal());
         }

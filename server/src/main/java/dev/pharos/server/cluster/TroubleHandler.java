@@ -1,0 +1,125 @@
+package dev.pharos.server.cluster;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.server.spi.ClusterView;
+import dev.pharos.server.spi.MemberHealth;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.RaftControl;
+import dev.pharos.server.spi.RaftRole;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the trouble of this node from harming the cluster and its clients. It reports the trouble
+ * to all nodes, hands the lead over if the disk is unfit, and makes the node not ready while
+ * another one can serve its clients. Trouble that all nodes share, such as a database that is down,
+ * leaves them ready.
+ *
+ * <p>Thread: checks run as tasks, one at a time; {@link #unreadyReason} from any.
+ */
+public final class TroubleHandler implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
+    private static final Duration INTERVAL = Duration.ofMillis(250);
+
+    /** Checks in which other nodes notice and report a trouble that they share. */
+    private static final int SHARED_CHECKS = 12;
+
+    /** Pause between two attempts to hand over, each of which holds writes for a moment. */
+    private static final long HANDOVER_PAUSE_MILLIS = 2_000;
+
+    private final NodeRuntime runtime;
+    private final ClusterView view;
+    private final Consumer<String> report;
+    private final Sources sources;
+    private int troubledChecks;
+    private long nextHandoverMillis = Long.MIN_VALUE;
+    private volatile Optional<Fault> unreadyReason = Optional.empty();
+    private volatile boolean closed;
+
+    /**
+     * Parts of the node that can be in trouble.
+     *
+     * @param refusal why the log or the database refuses writes on this node
+     */
+    public record Sources(
+            Supplier<Optional<Fault>> refusal, MemberHealth member, RaftControl raft) {}
+
+    private TroubleHandler(
+            NodeRuntime runtime, ClusterView view, Consumer<String> report, Sources sources) {
+        this.runtime = runtime;
+        this.view = view;
+        this.report = report;
+        this.sources = sources;
+    }
+
+    /** Starts the checks. */
+    public static TroubleHandler start(
+            NodeRuntime runtime, ClusterMembership membership, Sources sources) {
+        var handler =
+                new TroubleHandler(runtime, membership.view(), membership::reportTrouble, sources);
+        runtime.tasks().execute(handler::check);
+        return handler;
+    }
+
+    /**
+     * Returns why clients should use another node, which can serve them; empty if they should stay.
+     */
+    public Optional<Fault> unreadyReason() {
+        return unreadyReason;
+    }
+
+    private void check() {
+        if (closed) {
+            return;
+        }
+        Optional<Fault> disk = sources.member.diskTrouble();
+        Optional<Fault> outage =
+                sources.refusal.get().or(sources.member::lag).or(sources.member::isolation);
+        report.accept(outage.or(() -> disk).map(Fault::message).orElse(""));
+        disk.ifPresent(this::handOver);
+        troubledChecks = outage.isPresent() ? troubledChecks + 1 : 0;
+        setUnreadyReason(outage.filter(_ -> troubledChecks >= SHARED_CHECKS && isReplaceable()));
+        runtime.after(INTERVAL, runtime.tasks(), this::check);
+    }
+
+    /**
+     * A node that waits to be added stays ready: a name that lists ready nodes only would hide it.
+     */
+    private boolean isReplaceable() {
+        ClusterView.Cluster cluster = view.now();
+        RaftRole role =
+                cluster.ownNode().status().map(ClusterView.RaftStatus::role).orElse(RaftRole.NONE);
+        return role != RaftRole.NONE && cluster.findAnswering().isPresent();
+    }
+
+    private void setUnreadyReason(Optional<Fault> now) {
+        if (now.isPresent() && unreadyReason.isEmpty()) {
+            LOG.warn("not ready, clients are sent to other nodes: {}", now.get().message());
+        } else if (now.isEmpty() && unreadyReason.isPresent()) {
+            LOG.info("ready again");
+        }
+        unreadyReason = now;
+    }
+
+    private void handOver(Fault trouble) {
+        ClusterView.Cluster cluster = view.now();
+        Optional<ClusterView.Node> successor = cluster.findSuccessor();
+        if (!cluster.isLeading()
+                || successor.isEmpty()
+                || runtime.steadyMillis() < nextHandoverMillis) {
+            return;
+        }
+        nextHandoverMillis = runtime.steadyMillis() + HANDOVER_PAUSE_MILLIS;
+        LOG.warn("handing the lead to node={}: {}", successor.get().address(), trouble.message());
+        var _ = sources.raft.transferLeadership(successor.get().id().orElseThrow());
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

@@ -1,0 +1,93 @@
+package dev.pharos.server.cluster.raft;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.NoLeaderReason;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.PeerLink;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps a leader from appending entries while the majority needs a member that is catching up. Such
+ * an entry would be committed only after the catch-up, and its caller could not be told anything
+ * until then. Thread: any.
+ */
+final class MajorityCheck {
+    private static final long NEVER = Long.MIN_VALUE;
+    private static final ProposalResult WAIT =
+            new ProposalResult(ProposalResult.Kind.NOT_LEADER, "");
+
+    private final NodeRuntime runtime;
+    private final NodeId self;
+    private final PeerLink link;
+    private final PeerRaftTransport transport;
+    private final LeaderTracker leaderTracker;
+    private volatile long firstHeldMillis = NEVER;
+
+    MajorityCheck(
+            NodeRuntime runtime,
+            NodeId self,
+            PeerLink link,
+            PeerRaftTransport transport,
+            LeaderTracker leaderTracker) {
+        this.runtime = runtime;
+        this.self = self;
+        this.link = link;
+        this.transport = transport;
+        this.leaderTracker = leaderTracker;
+        leaderTracker.onChange(() -> firstHeldMillis = NEVER);
+    }
+
+    /**
+     * Returns the answer to an entry that must not be appended now: at first to send it again, then
+     * a refusal.
+     */
+    Optional<ProposalResult> check(RaftMember member) {
+        if (!member.isElected() || (leaderTracker.leads() && hasCurrentMajority())) {
+            firstHeldMillis = NEVER;
+            return Optional.empty();
+        }
+        long now = runtime.steadyMillis();
+        if (firstHeldMillis == NEVER) {
+            firstHeldMillis = now;
+        }
+        return now - NoLeaderReason.ELECTION_MILLIS < firstHeldMillis
+                ? Optional.of(WAIT)
+                : cause(member)
+                        .map(cause -> new ProposalResult(ProposalResult.Kind.REFUSED, cause))
+                        .or(() -> Optional.of(WAIT));
+    }
+
+    private boolean hasCurrentMajority() {
+        long committed = transport.leaderCommitted();
+        List<NodeId> members = leaderTracker.members();
+        int current = 0;
+        for (NodeId one : members) {
+            if (one.equals(self) || (link.reaches(one) && transport.matched(one) >= committed)) {
+                current++;
+            }
+        }
+        return current > members.size() / 2;
+    }
+
+    /** Returns which members in reach this elected node waits for; empty if there are none. */
+    Optional<String> cause(RaftMember member) {
+        if (!member.isElected()) {
+            return Optional.empty();
+        }
+        long committed = transport.leaderCommitted();
+        List<String> behind =
+                member.voters().stream()
+                        .map(NodeId::new)
+                        .filter(one -> link.reaches(one) && transport.matched(one) < committed)
+                        .map(link::nameOf)
+                        .toList();
+        return behind.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "the majority needs node "
+                                + String.join(" or ", behind)
+                                + ", which is catching up with the leader "
+                                + link.nameOf(self));
+    }
+}

@@ -1,0 +1,339 @@
+package dev.pharos.testkit.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Curl;
+import dev.pharos.testkit.cluster.NodeCluster;
+import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.RaftRoles;
+import dev.pharos.testkit.golden.json.JsonReader;
+import dev.pharos.testkit.golden.json.JsonValue;
+import dev.pharos.testkit.mysql.DatabaseProxy;
+import dev.pharos.testkit.mysql.MariaDb;
+import dev.pharos.testkit.mysql.NacosDatabase;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/**
+ * Tests that a node with a full, slow or failing disk, or without its database, does not stop the
+ * others.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Order(3)
+final class SickNodeFaultIT {
+    private static final Path FOLDER = Path.of("target", "sick");
+    private static final String CONFIGS = "/v1/cs/configs";
+    private static final String READINESS = "/v1/console/health/readiness";
+
+    private final Map<NodeProcess, Curl> curls = new HashMap<>();
+    private NodeCluster cluster;
+
+    @BeforeAll
+    void open() {
+        cluster = NodeCluster.start(FOLDER.resolve("folder"), 3);
+    }
+
+    @AfterAll
+    void close() {
+        curls.values().forEach(Curl::close);
+        cluster.close();
+    }
+
+    @Test
+    void goesOnWhenTheDiskOfTheLeaderIsFull() throws Exception {
+        NodeProcess sick = cluster.nodes().getFirst();
+        Path data = sick.folder().resolve("data");
+        Path aside = sick.folder().resolve("aside");
+        try (SmallDisk disk = SmallDisk.at(FOLDER.resolve("disk"), 40)) {
+            sick.stop();
+            Files.move(data, aside);
+            copy(aside, disk.folder());
+            Files.createSymbolicLink(data, disk.folder());
+            try {
+                sick.restart();
+                fill(sick, disk);
+            } finally {
+                sick.kill();
+                Files.delete(data);
+                copy(disk.folder(), data);
+            }
+        } finally {
+            if (!sick.isRunning()) {
+                sick.restart();
+            }
+        }
+    }
+
+    private void fill(NodeProcess sick, SmallDisk disk) throws IOException {
+        List<NodeProcess> others = othersThan(sick);
+        publish(sick, "changed", "1");
+        lead(sick);
+        disk.leave(0);
+        await().until(() -> cluster.awaitLeader() != sick);
+
+        // Larger than what is left of the last page of the log.
+        for (int i = 0; i < 3; i++) {
+            publish(others.getFirst(), "large" + i, "x".repeat(SmallDisk.PAGE_BYTES / 2));
+        }
+        publish(others.getFirst(), "changed", "2");
+        publish(others.getLast(), "new", "1");
+        await().until(() -> curl(sick).send("GET", READINESS).statusCode() == 503);
+        for (String dataId : List.of("new", "changed")) {
+            await().untilAsserted(() -> assertRefusedForSpace(sick, read(sick, dataId)));
+        }
+        assertRefusedForSpace(sick, write(sick, "any", "1"));
+        for (NodeProcess node : cluster.nodes()) {
+            awaitTrouble(node, sick, "no space left");
+        }
+        assertThat(CliProcess.types("status", "--server", others.getFirst().address()).text())
+                .contains("node " + sick.address() + ": no space left");
+
+        others.forEach(NodeProcess::freeze);
+        try {
+            await().until(() -> curl(sick).send("GET", READINESS).statusCode() == 200);
+            assertThat(curl(sick).ask("GET", "/actuator/health")).contains("DEGRADED");
+            assertThat(read(sick, "changed").body()).isEqualTo("1");
+            assertThat(read(sick, "new").statusCode()).isEqualTo(503);
+        } finally {
+            others.forEach(NodeProcess::thaw);
+        }
+
+        disk.makeRoom();
+        awaitCurrent(sick, "changed", "2");
+    }
+
+    private static void assertRefusedForSpace(NodeProcess sick, HttpResponse<String> response) {
+        assertThat(response.statusCode()).isEqualTo(503);
+        assertThat(response.body()).contains("node " + sick.address() + ": no space left");
+    }
+
+    @Test
+    void handsOverWhenTheDiskOfTheLeaderIsVerySlow() throws Exception {
+        NodeProcess sick = cluster.awaitLeader();
+        NodeProcess other = othersThan(sick).getFirst();
+        try (FaultyDisk _ = FaultyDisk.slow(sick, Duration.ofSeconds(5))) {
+            await().until(
+                            () -> {
+                                write(other, "slow", "1");
+                                return RaftRoles.seenBy(curl(other))
+                                        .leader()
+                                        .filter(now -> !now.address().equals(sick.address()))
+                                        .isPresent();
+                            });
+            publish(other, "slow", "2");
+            awaitTrouble(other, sick, "node " + sick.address());
+        }
+        awaitCurrent(sick, "slow", "2");
+    }
+
+    @Test
+    void goesOnWhenTheDiskOfTheLeaderFails() throws Exception {
+        NodeProcess sick = cluster.awaitLeader();
+        NodeProcess other = othersThan(sick).getFirst();
+        try (FaultyDisk _ = FaultyDisk.failing(sick)) {
+            await().until(() -> write(other, "failing", "1").statusCode() == 200);
+            awaitTrouble(other, sick, "the log cannot be written");
+            publish(other, "after-failure", "1");
+            assertThat(read(sick, "after-failure").statusCode()).isEqualTo(503);
+            await().until(() -> curl(sick).send("GET", READINESS).statusCode() == 503);
+        }
+        sick.kill();
+        sick.restart();
+        awaitCurrent(sick, "after-failure", "1");
+    }
+
+    @Test
+    void refusesWritesWhileTheMajorityNeedsANodeThatIsCatchingUp() throws Exception {
+        NodeProcess leader = cluster.awaitLeader();
+        NodeProcess behind = othersThan(leader).getFirst();
+        NodeProcess lost = othersThan(leader).getLast();
+        try (FaultyDisk _ = FaultyDisk.slow(behind, Duration.ofMinutes(10))) {
+            publish(leader, "missed", "1");
+            lost.kill();
+            await().untilAsserted(
+                            () ->
+                                    assertThat(write(leader, "refused", "1").body())
+                                            .contains(
+                                                    "the majority needs node " + behind.address()));
+        } finally {
+            lost.restart();
+        }
+        awaitCurrent(behind, "missed", "1");
+    }
+
+    @Test
+    void sendsClientsAwayWhenOneNodeAloneLosesTheDatabase() {
+        try (MariaDb server = MariaDb.start(FOLDER.resolve("mariadb"));
+                DatabaseProxy proxy = DatabaseProxy.start(server.port())) {
+            NacosDatabase.create(server);
+            String direct = server.url("nacos");
+            String proxied = direct.replace(":" + server.port(), ":" + proxy.port());
+            try (NodeCluster nodes =
+                    NodeCluster.startWith(
+                            List.of(flags(proxied), flags(direct), flags(direct)),
+                            FOLDER.resolve("mysql"))) {
+                NodeProcess sick = nodes.nodes().getFirst();
+                NodeProcess other = nodes.nodes().getLast();
+                publish(sick, "changed", "1");
+                proxy.delayAnswers(Duration.ofHours(1));
+                publish(other, "changed", "2");
+                await().until(() -> curl(sick).send("GET", READINESS).statusCode() == 503);
+                await().until(() -> read(sick, "changed").statusCode() == 503);
+                assertThat(read(sick, "unknown").statusCode()).isEqualTo(503);
+                awaitTrouble(other, sick, "database");
+
+                server.kill();
+                await().until(() -> nodes.nodes().stream().allMatch(this::isReadyButDegraded));
+                assertThat(read(sick, "changed").body()).isEqualTo("1");
+            }
+        }
+    }
+
+    private boolean isReadyButDegraded(NodeProcess node) {
+        return curl(node).send("GET", READINESS).statusCode() == 200
+                && curl(node).ask("GET", "/actuator/health").contains("DEGRADED");
+    }
+
+    private static List<String> flags(String url) {
+        return NacosDatabase.settings(url, MariaDb.USER).stream()
+                .map(setting -> "-D" + setting)
+                .toList();
+    }
+
+    private void awaitTrouble(NodeProcess asked, NodeProcess sick, String part) {
+        await().untilAsserted(() -> assertThat(problemOf(asked, sick)).contains(part));
+    }
+
+    private String problemOf(NodeProcess asked, NodeProcess node) {
+        return JsonReader.members(curl(asked).ask("GET", "/v1/core/cluster/nodes"))
+                .elements("data")
+                .stream()
+                .map(JsonValue.Members.class::cast)
+                .filter(member -> member.text("address").orElseThrow().equals(node.address()))
+                .flatMap(
+                        member ->
+                                ((JsonValue.Members) member.find("extendInfo").orElseThrow())
+                                        .text("problem").stream())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Waits until the node has no trouble, and serves the value. */
+    private void awaitCurrent(NodeProcess node, String dataId, String content) {
+        await().until(() -> read(node, dataId).body().equals(content));
+        await().until(
+                        () ->
+                                write(node, "probe", "1").statusCode() == 200
+                                        && problemOf(node, node).isEmpty());
+        await().until(() -> curl(node).send("GET", READINESS).statusCode() == 200);
+        await().until(() -> read(node, "unknown").statusCode() == 404);
+    }
+
+    private void lead(NodeProcess wanted) {
+        await().until(
+                        () -> {
+                            NodeProcess leader = cluster.awaitLeader();
+                            if (leader != wanted) {
+                                curl(leader)
+                                        .send(
+                                                "POST",
+                                                "/v1/core/ops/raft",
+                                                "command",
+                                                "transferLeader",
+                                                "value",
+                                                wanted.address());
+                            }
+                            return leader == wanted;
+                        });
+    }
+
+    private List<NodeProcess> othersThan(NodeProcess node) {
+        return cluster.nodes().stream().filter(one -> one != node).toList();
+    }
+
+    private void publish(NodeProcess node, String dataId, String content) {
+        await().until(() -> write(node, dataId, content).statusCode() == 200);
+    }
+
+    private HttpResponse<String> write(NodeProcess node, String dataId, String content) {
+        return curl(node).send("POST", CONFIGS, "group", "g", "dataId", dataId, "content", content);
+    }
+
+    private HttpResponse<String> read(NodeProcess node, String dataId) {
+        return curl(node).send("GET", CONFIGS, "group", "g", "dataId", dataId);
+    }
+
+    private Curl curl(NodeProcess node) {
+        return curls.computeIfAbsent(node, _ -> new Curl(node.address()));
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        Process copy =
+                new ProcessBuilder("cp", "-a", from + "/.", to.toString()).inheritIO().start();
+        assertThat(copy.onExit().join().exitValue()).isZero();
+    }
+
+    /** Without the check of the majority these writes wait for as long as the catch-up takes. */
+    @Test
+    @Tag("all")
+    void answersWritesWhenTheLeaderDiesRightAfterTheReturnOfANodeThatMissedMuch() throws Exception {
+        List<String> heap = List.of("-Xmx2g");
+        try (NodeCluster nodes =
+                NodeCluster.startWith(List.of(heap, heap, heap), FOLDER.resolve("missed"))) {
+            NodeProcess returning = nodes.follower();
+            returning.kill();
+            try (ConfigCalls calls = new ConfigCalls(nodes.awaitLeader())) {
+                String megabyte = "x".repeat(1 << 20);
+                for (int i = 0; i < 300; i++) {
+                    String dataId = "large" + i % 20;
+                    String content = megabyte + i;
+                    await().pollDelay(Duration.ZERO).until(() -> calls.publish(dataId, content));
+                }
+            }
+            NodeProcess leader = nodes.awaitLeader();
+            NodeProcess survivor = nodes.follower();
+            var restart =
+                    CompletableFuture.runAsync(returning::restart, Thread::startVirtualThread);
+            await().pollInterval(Duration.ofMillis(10))
+                    .until(() -> problemOf(survivor, returning).isEmpty());
+            leader.kill();
+
+            List<String> answers = new ArrayList<>();
+            await().until(
+                            () -> {
+                                long began = System.nanoTime();
+                                HttpResponse<String> answer = write(survivor, "after", "1");
+                                answers.add(
+                                        Duration.ofNanos(System.nanoTime() - began).toMillis()
+                                                + " ms: "
+                                                + answer.body());
+                                assertThat(answer.statusCode()).as("%s", answers).isIn(200, 503);
+                                return answer.statusCode() == 200;
+                            });
+            restart.join();
+            Files.write(FOLDER.resolve("missed/answers.txt"), answers);
+            assertThat(answers)
+                    .anyMatch(
+                            answer ->
+                                    answer.contains(
+                                            "the majority needs node " + returning.address()));
+            awaitCurrent(returning, "after", "1");
+        }
+    }
+}
