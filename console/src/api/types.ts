@@ -244,6 +244,9 @@ export interface Finding {
   place: string;
   cause: string;
   remedy: string;
+  /** Time in the format of ISO 8601. */
+  since?: string;
+  zh?: { cause: string; remedy: string };
 }
 
 /** Counts of the node that answers; those of pushes since its start. */

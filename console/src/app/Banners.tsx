@@ -3,7 +3,7 @@ import { Alert } from 'antd';
 import { Link, useLocation } from 'react-router';
 import { readCluster } from '../api/cluster';
 import type { Refusal } from '../api/types';
-import { causeOf } from '../components/Findings';
+import { textOf } from '../components/Findings';
 import { configPath, pathIn } from '../components/paths';
 import { plain } from '../components/text';
 import { useTranslation, type Text } from '../i18n';
@@ -21,7 +21,7 @@ const REFUSED: Record<Refusal['changes'], Text> = {
 
 /** Says on every page which changes the node refuses, and what is wrong with its database. */
 export function StatusBanner() {
-  const { t } = useTranslation();
+  const { t, language } = useTranslation();
   const { namespaceId } = useScope();
   const { data } = useQuery({
     queryKey: ['cluster'],
@@ -58,7 +58,7 @@ export function StatusBanner() {
             type="warning"
             showIcon
             title={t('The database needs your attention.')}
-            description={plain(causeOf(finding, t))}
+            description={plain(textOf(finding, language).cause)}
             action={details}
           />
         ))}

@@ -3,7 +3,7 @@ import { Alert } from 'antd';
 import { Link } from 'react-router';
 import { listTroubledServices } from '../api/services';
 import type { ClusterStatus, Finding } from '../api/types';
-import { useTranslation, type Translate } from '../i18n';
+import { useTranslation, type Language, type Translate } from '../i18n';
 import { servicePath } from './paths';
 import { plain } from './text';
 import { span } from './time';
@@ -30,15 +30,13 @@ const unreachable = ({ nodes }: ClusterStatus, t: Translate): Finding[] =>
           : t('Start the node, or take it out of the list of nodes if it is gone for good.'),
     }));
 
-/** Returns the cause; one without a translation follows that of the finding's name. */
-export function causeOf({ name, cause }: Finding, t: Translate): string {
-  const [subject, translated] = [t.server(name), t.server(cause)];
-  return subject !== name && translated === cause ? `${subject}：${cause}` : translated;
-}
+/** Returns cause and remedy in a language; the server writes both languages. */
+export const textOf = (finding: Finding, language: Language) =>
+  (language === 'zh' ? finding.zh : undefined) ?? finding;
 
 /** Conditions that an operator should resolve. */
 export function Findings({ status }: { status: ClusterStatus }) {
-  const { t } = useTranslation();
+  const { t, language } = useTranslation();
   const findings = [...unreachable(status, t), ...status.findings];
   const troubled = useQuery({
     queryKey: ['services', 'troubled'],
@@ -85,12 +83,13 @@ export function Findings({ status }: { status: ClusterStatus }) {
           key={`${finding.name} ${finding.place}`}
           type="warning"
           showIcon
-          title={plain(causeOf(finding, t))}
+          title={plain(textOf(finding, language).cause)}
           description={
             <>
-              <b>{t('What to do')}</b> {plain(t.server(finding.remedy))}
+              <b>{t('What to do')}</b> {plain(textOf(finding, language).remedy)}
               <div className="muted">
                 {plain(finding.name)} · {plain(finding.place)}
+                {finding.since && ` · ${new Date(finding.since).toLocaleString(language)}`}
               </div>
             </>
           }

@@ -86,35 +86,7 @@ const SENTENCES: [RegExp, string][] = [
   [/^it was read as (.+)$/, '已按 $1 编码读取'],
   [/^its byte-order mark was removed$/, '已去除字节顺序标记（BOM）'],
   [/^its gray release (.+) was left out$/, '其灰度版本 $1 未被克隆'],
-  // Findings.
-  [
-    /^persistent instances outside the allowed networks .*: (\d+), such as (\S+) of (.+)$/,
-    '$1 个持久化实例不在允许的网络内，不做健康检查并保持原有状态，例如 $3 的 $2',
-  ],
-  [
-    /^add their network to (\S+) on all nodes, .*$/,
-    '请在所有节点的 $1 中加入其网络，或将其集群的健康检查设为 NONE',
-  ],
 ];
-
-/** Subjects of findings, by their names. Their causes mostly stay in the server's words. */
-const FINDINGS = new Map([
-  ['certificate-expires', '证书即将过期'],
-  ['certificate-unusable', '证书无法使用'],
-  ['changes-lost', '数据库丢失了部分修改'],
-  ['client-over-share', '某个客户端占用的内存超出份额'],
-  ['console-port', '控制台端口未能开启'],
-  ['database-replaced', '数据库已被重建或替换'],
-  ['default-password', '管理员仍在使用默认密码'],
-  ['instances-not-checked', '部分实例未做健康检查'],
-  ['memory-nearly-full', '内存即将用尽'],
-  ['no-administrator', '没有管理员'],
-
-  ['peer-port-open', '节点间通信端口未设置密钥'],
-  ['plain-text-accepted', '已启用 TLS，但仍接受明文连接'],
-  ['removals-held', '大量删除已被暂缓'],
-  ['store-not-used', '设置中指定的存储未被使用'],
-]);
 
 /** Parts that the server puts together in many ways: why there is no leader, or no database. */
 const PHRASES: [RegExp, string][] = [
@@ -175,8 +147,6 @@ const PHRASES: [RegExp, string][] = [
 
 /** Returns a text of the server in Chinese; what is not known stays in its words. */
 export function serverInChinese(text: string): string {
-  const finding = FINDINGS.get(text);
-  if (finding !== undefined) return finding;
   const isComposed = /^(no leader: |the database )/.test(text);
   const sentence = isComposed ? undefined : SENTENCES.find(([pattern]) => pattern.test(text));
   if (sentence) return text.replace(...sentence);

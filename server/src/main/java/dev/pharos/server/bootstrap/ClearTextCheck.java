@@ -6,8 +6,10 @@ import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.Phrase;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.time.Duration;
 import java.util.List;
@@ -21,8 +23,9 @@ import java.util.stream.Stream;
  * <p>Thread: one check at a time.
  */
 final class ClearTextCheck {
-    private static final String FINDING = "cipher-in-clear";
     private static final String PREFIX = "cipher-";
+    private static final Phrase EXAMPLE =
+            new Phrase("{count}, such as {name}", "{count} 个，例如 {name}");
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
     private final NodeRuntime runtime;
@@ -73,18 +76,14 @@ final class ClearTextCheck {
 
     private void report(List<ConfigKey> inClear) {
         if (inClear.isEmpty()) {
-            findings.withdraw(FINDING, PREFIX + "*");
+            findings.withdraw(FindingKind.CIPHER_IN_CLEAR, PREFIX + "*");
             return;
         }
         findings.report(
-                new Findings.Finding(
-                        FINDING,
+                FindingKind.CIPHER_IN_CLEAR.at(
                         PREFIX + "*",
-                        "configurations named cipher-* have no data key, and are stored as they"
-                                + " were sent, because Pharos encrypts nothing: "
-                                + inClear.size()
-                                + (showsName ? ", such as " + inClear.getFirst() : ""),
-                        "publish them from a client with an encryption plugin, or under another"
-                                + " name; their history keeps the former text"));
+                        showsName
+                                ? EXAMPLE.with(inClear.size(), inClear.getFirst())
+                                : inClear.size()));
     }
 }

@@ -3,6 +3,7 @@ package dev.pharos.server.bootstrap;
 import dev.pharos.server.api.http.HttpServer;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.tls.TlsPort;
 import java.io.IOException;
@@ -46,12 +47,9 @@ final class ConsoleListener {
         } catch (IOException refused) {
             LOG.warn("console port is not open port={} reason=\"{}\"", port, refused.getMessage());
             findings.report(
-                    new Findings.Finding(
-                            "console-port",
+                    FindingKind.CONSOLE_PORT.at(
                             SettingKeys.CONSOLE_PORT + "=" + port,
-                            String.valueOf(refused.getMessage()),
-                            "set another port, or 0 for none; the console API answers at"
-                                    + " server.port too"));
+                            String.valueOf(refused.getMessage())));
             return Optional.empty();
         }
     }

@@ -9,6 +9,7 @@ import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.StoreChoice;
 import dev.pharos.server.spi.ConfigHistoryStore;
+import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.StateMachines;
@@ -24,7 +25,6 @@ import java.util.Optional;
 record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings findings) {
     private static final String DATABASE = "database";
     private static final String FOLDER = "folder";
-    private static final String FINDING = "store-not-used";
 
     /**
      * Returns the settings with the store to use. Call it before the node gets its id.
@@ -42,14 +42,7 @@ record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings findings) {
         switch (loaded.store()) {
             case StoreChoice.Implied implied when hadFolder && !isOnlyRestored -> {
                 AtomicFile.write(folder.path(), DataFolder.STORE, FOLDER);
-                findings.report(
-                        new Findings.Finding(
-                                FINDING,
-                                implied.variable(),
-                                "it names a database, but this node has run on its data folder, and"
-                                        + " stays there",
-                                "set SPRING_DATASOURCE_PLATFORM=mysql on each node to switch, or"
-                                        + " EMBEDDED_STORAGE=embedded to stay (docs/mysql.md)"));
+                findings.report(FindingKind.STORE_NOT_SWITCHED.at(implied.variable()));
                 return loaded.with(new StoreChoice.DataFolder(true));
             }
             case StoreChoice.Implied _, StoreChoice.Chosen _ ->
@@ -127,14 +120,7 @@ record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings findings) {
                 throw refusal(unusable);
             }
             leaveDatabase(folder);
-            findings.report(
-                    new Findings.Finding(
-                            FINDING,
-                            unusable.setting(),
-                            unusable.message()
-                                    + "; this node serves the configurations of its data folder",
-                            "correct the settings: a node with an empty data folder"
-                                    + " does not start with them"));
+            findings.report(FindingKind.STORE_UNUSABLE.at(unusable.setting(), unusable.message()));
             return log;
         }
     }

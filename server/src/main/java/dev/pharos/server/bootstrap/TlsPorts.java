@@ -4,6 +4,7 @@ import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKey;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.tls.CertificateFiles;
@@ -77,15 +78,11 @@ record TlsPorts(Settings settings) {
     private static void reportPlainText(
             Findings findings, String place, Optional<TlsSettings> port, SettingKey<Boolean> key) {
         if (port.isPresent() && port.get().isPlainAllowed()) {
-            findings.report(
-                    new Findings.Finding(
-                            "plain-text-accepted",
-                            place,
-                            "TLS is on, but connections without it are accepted too"
-                                    + (port.get().clients() == ClientCertificate.NEED
-                                            ? ", and need no certificate"
-                                            : ""),
-                            "once all use TLS, set " + key + "=false"));
+            FindingKind kind =
+                    port.get().clients() == ClientCertificate.NEED
+                            ? FindingKind.PLAIN_TEXT_WITHOUT_CERTIFICATE
+                            : FindingKind.PLAIN_TEXT_ACCEPTED;
+            findings.report(kind.at(place, key));
         }
     }
 

@@ -143,7 +143,7 @@ final class StatusCli implements Callable<Integer> {
     }
 
     private static void finding(JsonWriter json, JsonObject finding) {
-        for (String member : List.of("name", "place", "cause", "remedy")) {
+        for (String member : List.of("name", "place", "cause", "remedy", "since")) {
             json.text(member, finding.text(member, ""));
         }
     }

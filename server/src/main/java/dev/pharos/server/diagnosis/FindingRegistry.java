@@ -1,14 +1,17 @@
 package dev.pharos.server.diagnosis;
 
+import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the current findings, and logs each one when it appears, changes or is resolved. */
+/** Keeps the current findings, and logs each one when it appears and when it is resolved. */
 public final class FindingRegistry implements Findings {
     private static final Logger LOG = LoggerFactory.getLogger(FindingRegistry.class);
     private static final int KEPT_MAX = 256;
@@ -26,10 +29,14 @@ public final class FindingRegistry implements Findings {
     }
 
     @Override
-    public void report(Finding finding) {
+    public synchronized void report(Finding finding) {
         Key key = new Key(finding.name(), finding.place());
-        boolean isKept = kept.containsKey(key) || kept.size() < KEPT_MAX;
-        if (!isKept || !finding.equals(kept.put(key, finding))) {
+        Finding before = kept.get(key);
+        if (before != null || kept.size() < KEPT_MAX) {
+            Optional<Instant> since = before == null ? finding.since() : before.since();
+            kept.put(key, finding.withSince(since.orElseGet(Instant::now)));
+        }
+        if (before == null || before.kind() != finding.kind()) {
             LOG.warn(
                     "finding={} place=\"{}\" cause=\"{}\" remedy=\"{}\"",
                     finding.name(),
@@ -40,9 +47,9 @@ public final class FindingRegistry implements Findings {
     }
 
     @Override
-    public void withdraw(String name, String place) {
-        if (kept.remove(new Key(name, place)) != null) {
-            LOG.info("finding={} place=\"{}\" is resolved", name, place);
+    public synchronized void withdraw(FindingKind kind, String place) {
+        if (kept.remove(new Key(kind.code(), place)) != null) {
+            LOG.info("finding={} place=\"{}\" is resolved", kind.code(), place);
         }
     }
 

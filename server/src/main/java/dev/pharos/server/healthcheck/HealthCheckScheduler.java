@@ -10,6 +10,7 @@ import dev.pharos.core.naming.ServiceDefinition;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Prober;
@@ -35,7 +36,6 @@ public final class HealthCheckScheduler {
     private static final Logger LOG = LoggerFactory.getLogger(HealthCheckScheduler.class);
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final Duration DEADLINE = Duration.ofMillis(500);
-    private static final String NOT_CHECKED = "instances-not-checked";
     private static final String ALLOWED_NETWORKS = "pharos.registry.allowed-networks";
     private static final int RUNNING_MAX = 1000;
     private static final int FIRST_MIN_MILLIS = 2000;
@@ -121,22 +121,11 @@ public final class HealthCheckScheduler {
     private void reportNotAllowed() {
         long outside = progresses.values().stream().filter(progress -> progress.notAllowed).count();
         if (outside == 0) {
-            findings.withdraw(NOT_CHECKED, ALLOWED_NETWORKS);
+            findings.withdraw(FindingKind.INSTANCES_NOT_CHECKED, ALLOWED_NETWORKS);
             return;
         }
         // Findings need no login, so they name no instance.
-        findings.report(
-                new Findings.Finding(
-                        NOT_CHECKED,
-                        ALLOWED_NETWORKS,
-                        "persistent instances outside the allowed networks are not checked"
-                                + " and keep their health: "
-                                + outside
-                                + "; the console and the log name them",
-                        "add their network to "
-                                + ALLOWED_NETWORKS
-                                + " on all nodes, or set the health checker of their cluster to"
-                                + " NONE"));
+        findings.report(FindingKind.INSTANCES_NOT_CHECKED.at(ALLOWED_NETWORKS, outside));
     }
 
     private void checkIfDue(ServiceView service, Instance instance) {

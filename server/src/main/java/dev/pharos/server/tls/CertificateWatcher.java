@@ -1,5 +1,6 @@
 package dev.pharos.server.tls;
 
+import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NodeRuntime;
 import java.io.IOException;
@@ -20,8 +21,6 @@ import org.slf4j.LoggerFactory;
  * place, with old dates.
  */
 final class CertificateWatcher implements AutoCloseable {
-    static final String UNUSABLE = "certificate-unusable";
-    static final String EXPIRES = "certificate-expires";
     static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final Duration WARNING = Duration.ofDays(30);
 
@@ -94,15 +93,10 @@ final class CertificateWatcher implements AutoCloseable {
         try {
             context = TlsContext.load(settings, protocol);
             LOG.info("TLS certificate replaced protocol={} {}", protocol, describe());
-            findings.withdraw(UNUSABLE, place);
+            findings.withdraw(FindingKind.CERTIFICATE_UNUSABLE, place);
         } catch (IOException e) {
             findings.report(
-                    new Findings.Finding(
-                            UNUSABLE,
-                            place,
-                            String.valueOf(e.getMessage()),
-                            "correct the file: the node reads it again at once, and uses the former"
-                                    + " certificate until then"));
+                    FindingKind.CERTIFICATE_UNUSABLE.at(place, String.valueOf(e.getMessage())));
         }
     }
 
@@ -110,23 +104,17 @@ final class CertificateWatcher implements AutoCloseable {
         Instant end = context.credentials().certificate().getNotAfter().toInstant();
         Instant begin = context.credentials().certificate().getNotBefore().toInstant();
         Instant now = Instant.ofEpochMilli(runtime.millis());
-        String cause;
         if (now.isBefore(begin)) {
-            cause = "the certificate is not valid before " + begin;
+            findings.report(FindingKind.CERTIFICATE_NOT_YET_VALID.at(place, begin));
         } else if (now.isAfter(end)) {
-            cause = "the certificate has expired at " + end + ", so clients refuse it";
+            findings.report(FindingKind.CERTIFICATE_EXPIRED.at(place, end));
         } else if (now.plus(WARNING).isAfter(end)) {
-            cause = "the certificate expires on " + end.atZone(ZoneOffset.UTC).toLocalDate();
+            findings.report(
+                    FindingKind.CERTIFICATE_EXPIRES.at(
+                            place, end.atZone(ZoneOffset.UTC).toLocalDate()));
         } else {
-            findings.withdraw(EXPIRES, place);
-            return;
+            findings.withdraw(FindingKind.CERTIFICATE_EXPIRES, place);
         }
-        findings.report(
-                new Findings.Finding(
-                        EXPIRES,
-                        place,
-                        cause,
-                        "replace the file with a new certificate; a restart is not necessary"));
     }
 
     private int digest() {

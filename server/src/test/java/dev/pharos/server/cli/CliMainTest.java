@@ -12,6 +12,7 @@ import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -47,7 +48,7 @@ final class CliMainTest {
     @BeforeAll
     void startANode() throws Exception {
         Findings findings = new FindingRegistry();
-        findings.report(new Findings.Finding("disk-slow", "/data", "it is slow", "buy another"));
+        findings.report(FindingKind.CONSOLE_PORT.at("8080", "it is taken"));
         NodeAssembly node =
                 LocalNode.start(
                         runtime, Settings.standard(), InMemoryStorage.components().with(findings));
@@ -399,9 +400,10 @@ final class CliMainTest {
     @Test
     void statusPrintsFindings() {
         assertThat(runAtServer("status").out())
-                .contains("finding: disk-slow (/data): it is slow; buy another\n");
+                .contains("finding: console-port (8080): it is taken; set another port");
         assertThat(json("status").get("findings"))
-                .contains("\"name\":\"disk-slow\"", "\"remedy\":\"buy another\"");
+                .contains(
+                        "\"name\":\"console-port\"", "\"cause\":\"it is taken\"", "\"since\":\"2");
     }
 
     @Test

@@ -3,8 +3,10 @@ package dev.pharos.testkit.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.diagnosis.FindingRegistry;
+import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.Findings.Finding;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +18,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @EnumSource(FindingsContract.Kind.class)
 final class FindingsContract {
+    private static final FindingKind FULL = FindingKind.CERTIFICATE_UNUSABLE;
+    private static final FindingKind OPEN = FindingKind.CONSOLE_PORT;
     private static final int ROOMS = 4;
     private static final int EACH = 1_000;
 
@@ -37,13 +41,13 @@ final class FindingsContract {
 
     @Test
     void keepsAFindingUntilItIsWithdrawn() {
-        Finding open = finding("open", "a");
-        Finding full = finding("full", "b");
+        Finding open = finding(OPEN, "a");
+        Finding full = finding(FULL, "b");
         findings.report(open);
         findings.report(full);
         assertThat(findings.now()).containsExactly(full, open);
 
-        findings.withdraw("open", "a");
+        findings.withdraw(OPEN, "a");
         assertThat(findings.now()).containsExactly(full);
         findings.report(open);
         assertThat(findings.now()).as("again").containsExactly(full, open);
@@ -51,28 +55,29 @@ final class FindingsContract {
 
     @Test
     void replacesAFindingWithTheSameNameAndPlace() {
-        findings.report(finding("full", "a"));
-        Finding newer = new Finding("full", "a", "still", "mend it");
+        findings.report(finding(FULL, "a"));
+        Finding newer = FULL.at("a", "still");
         findings.report(newer);
-        findings.report(finding("full", "b"));
+        findings.report(finding(FULL, "b"));
 
-        assertThat(findings.now()).containsExactly(newer, finding("full", "b"));
-        findings.withdraw("full", "c");
-        findings.withdraw("open", "a");
+        assertThat(findings.now())
+                .containsExactly(newer.withSince(Instant.EPOCH), finding(FULL, "b"));
+        findings.withdraw(FULL, "c");
+        findings.withdraw(OPEN, "a");
         assertThat(findings.now()).as("only other findings were withdrawn").hasSize(2);
     }
 
     @Test
     void limitsTheNumberOfFindings() {
         for (int i = 0; i < 10 * EACH; i++) {
-            findings.report(finding("full", "disk " + i));
+            findings.report(finding(FULL, "disk " + i));
         }
         List<Finding> kept = findings.now();
         assertThat(kept).isNotEmpty().hasSizeLessThan(EACH);
 
-        kept.forEach(one -> findings.withdraw(one.name(), one.place()));
-        findings.report(finding("full", "one more"));
-        assertThat(findings.now()).containsExactly(finding("full", "one more"));
+        kept.forEach(one -> findings.withdraw(one.kind(), one.place()));
+        findings.report(finding(FULL, "one more"));
+        assertThat(findings.now()).containsExactly(finding(FULL, "one more"));
     }
 
     @Test
@@ -89,13 +94,13 @@ final class FindingsContract {
 
     private void reportAndWithdraw(String room) {
         for (int i = 0; i < EACH; i++) {
-            findings.report(finding("full", room));
-            findings.withdraw("full", room);
+            findings.report(finding(FULL, room));
+            findings.withdraw(FULL, room);
         }
-        findings.report(finding("full", room));
+        findings.report(finding(FULL, room));
     }
 
-    private static Finding finding(String name, String place) {
-        return new Finding(name, place, "it is so", "mend it");
+    private static Finding finding(FindingKind kind, String place) {
+        return kind.at(place, "it is so").withSince(Instant.EPOCH);
     }
 }

@@ -8,6 +8,7 @@ import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.FindingJson;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.account.AccountService;
 import dev.pharos.server.service.naming.ServiceCatalogService;
@@ -118,15 +119,8 @@ public record OverviewEndpoints(
                 json -> {
                     nodes.write(json, view.now());
                     refusals.get().write(json);
-                    json.objects("findings", findings.now(), OverviewEndpoints::writeFinding);
+                    json.objects("findings", findings.now(), FindingJson::write);
                 });
-    }
-
-    private static void writeFinding(JsonWriter json, Findings.Finding finding) {
-        json.text("name", finding.name())
-                .text("place", finding.place())
-                .text("cause", finding.cause())
-                .text("remedy", finding.remedy());
     }
 
     private HttpResponse rights(Request request) {

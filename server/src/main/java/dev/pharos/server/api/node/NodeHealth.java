@@ -2,6 +2,7 @@ package dev.pharos.server.api.node;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.FindingJson;
 import dev.pharos.server.spi.Findings.Finding;
 import java.util.List;
 import java.util.Optional;
@@ -80,12 +81,7 @@ public record NodeHealth(
     }
 
     private static void finding(JsonWriter array, Finding finding) {
-        array.element(
-                one ->
-                        one.text("name", finding.name())
-                                .text("place", finding.place())
-                                .text("cause", finding.cause())
-                                .text("remedy", finding.remedy()));
+        array.element(one -> FindingJson.write(one, finding));
     }
 
     /** Returns the health of durable data alone, for monitoring that goes by the status code. */

@@ -20,6 +20,7 @@ import dev.pharos.server.metrics.PeerMeter;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.ClusterView;
+import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.FormationControl;
 import dev.pharos.server.spi.MemberLevels;
@@ -44,7 +45,6 @@ import org.slf4j.LoggerFactory;
 /** Connection of this node to its cluster: peers, membership and the secret. */
 public final class ClusterRuntime implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
-    private static final String PORT_WITHOUT_SECRET = "peer-port-open";
     private static final Duration PING_INTERVAL = Duration.ofSeconds(1);
     private static final Duration PEER_TIMEOUT = Duration.ofSeconds(5);
 
@@ -109,16 +109,7 @@ public final class ClusterRuntime implements AutoCloseable {
                 seedWatcher.current().seeds(),
                 seedWatcher.current().source());
         if (secret.isEmpty() && binding.isOpen()) {
-            findings.report(
-                    new Findings.Finding(
-                            PORT_WITHOUT_SECRET,
-                            port(),
-                            "the port for other nodes has no secret: any process on this machine or"
-                                    + " at a listed address is accepted as a node",
-                            "set the same secret on all nodes, with the key "
-                                    + SettingKeys.CLUSTER_SECRET
-                                    + " or the line that pharos cluster token prints, and restart"
-                                    + " them"));
+            findings.report(FindingKind.PEER_PORT_OPEN.at(port()));
         }
     }
 
@@ -154,7 +145,7 @@ public final class ClusterRuntime implements AutoCloseable {
     private void onFormed(MembershipPlan plan, ClusterSecretFile file) throws IOException {
         if (plan.makesSecret()) {
             connections.setSecret(file.make());
-            findings.withdraw(PORT_WITHOUT_SECRET, port());
+            findings.withdraw(FindingKind.PEER_PORT_OPEN, port());
             LOG.info(
                     "generated the cluster's secret in {}: pharos cluster token prints it for the"
                             + " settings of other nodes",

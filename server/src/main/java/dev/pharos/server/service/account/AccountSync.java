@@ -10,6 +10,7 @@ import dev.pharos.server.service.account.AccountItem.Login;
 import dev.pharos.server.service.account.AccountItem.Membership;
 import dev.pharos.server.service.account.AccountItem.Right;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NacosAccounts;
 import dev.pharos.server.spi.NodeRuntime;
@@ -49,8 +50,6 @@ public final class AccountSync {
 
     /** Ticks after which a removal is confirmed: a dump empties tables for a moment. */
     private static final int CONFIRMATION_TICKS = 5;
-
-    private static final String NO_ADMIN = "no-administrator";
 
     private static final Pattern HASH = Pattern.compile("\\$2[aby]\\$\\d\\d\\$[./0-9A-Za-z]{53}");
 
@@ -192,23 +191,14 @@ public final class AccountSync {
     private void reportAdmin() {
         AccessView view = view();
         if (view.isClaimed() || view.awaitsFirstAdmin()) {
-            findings.withdraw(NO_ADMIN, "accounts");
+            findings.withdraw(FindingKind.NO_ADMINISTRATOR, "accounts");
             return;
         }
         String name = "admin";
         for (int i = 2; view.users().get(name).isPresent(); i++) {
             name = "admin" + i;
         }
-        findings.report(
-                new Findings.Finding(
-                        NO_ADMIN,
-                        "accounts",
-                        "no user has the role "
-                                + User.ADMIN_ROLE
-                                + "; the user "
-                                + User.FIRST_ADMIN
-                                + " keeps its password and its rights",
-                        "`pharos user add " + name + " --admin` creates an administrator"));
+        findings.report(FindingKind.NO_ADMINISTRATOR.at("accounts", name));
     }
 
     private void exchange(NacosAccounts.Exchange tables, NacosAccounts.Accounts found)

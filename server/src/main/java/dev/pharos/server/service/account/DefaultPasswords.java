@@ -9,6 +9,7 @@ import dev.pharos.core.access.AuditEntry;
 import dev.pharos.core.access.User;
 import dev.pharos.core.config.Author;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.text.ShellWords;
 import java.util.HashMap;
@@ -24,7 +25,6 @@ import java.util.Set;
  * <p>Thread: one at a time; blocks.
  */
 final class DefaultPasswords {
-    private static final String FINDING = "default-password";
     private static final String WELL_KNOWN = "nacos";
 
     private final LoginService logins;
@@ -78,19 +78,11 @@ final class DefaultPasswords {
         for (User user : open) {
             String place = "user " + user.name();
             places.add(place);
-            findings.report(
-                    new Findings.Finding(
-                            FINDING,
-                            place,
-                            "in the database, this account has the password that every Nacos had at"
-                                    + " first, so it was not taken over",
-                            "`"
-                                    + command(user, view)
-                                    + "` sets a new password, here and in the database"));
+            findings.report(FindingKind.DEFAULT_PASSWORD.at(place, command(user, view)));
         }
         reported.stream()
                 .filter(place -> !places.contains(place))
-                .forEach(place -> findings.withdraw(FINDING, place));
+                .forEach(place -> findings.withdraw(FindingKind.DEFAULT_PASSWORD, place));
         reported = places;
     }
 

@@ -1,5 +1,6 @@
 package dev.pharos.server.service.memory;
 
+import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
 import java.util.function.LongSupplier;
 
@@ -10,7 +11,6 @@ import java.util.function.LongSupplier;
  * <p>Unit: bytes. Thread: any; never blocks.
  */
 public final class MemoryGauge {
-    static final String NEARLY_FULL = "memory-nearly-full";
 
     /** Two thresholds, so that the finding does not flap. */
     private static final int BEGIN_PERCENT = 80;
@@ -77,16 +77,10 @@ public final class MemoryGauge {
         nearlyFull = now;
         if (now) {
             findings.report(
-                    new Findings.Finding(
-                            NEARLY_FULL,
-                            kind.description(),
-                            "more than %d %% of the %s for them are in use (%s); changes that do"
-                                            .formatted(BEGIN_PERCENT, format(limit()), kind.key())
-                                    + " not fit will be refused",
-                            "remove some, or give the node a larger heap (JVM_XMX); in a cluster,"
-                                    + " each node: the smallest one counts"));
+                    FindingKind.MEMORY_NEARLY_FULL.at(
+                            kind.description(), BEGIN_PERCENT, format(limit()), kind.key()));
         } else {
-            findings.withdraw(NEARLY_FULL, kind.description());
+            findings.withdraw(FindingKind.MEMORY_NEARLY_FULL, kind.description());
         }
     }
 

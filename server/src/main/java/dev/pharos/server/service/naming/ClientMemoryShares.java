@@ -7,6 +7,7 @@ import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.service.memory.MemoryGauge;
 import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.state.NamingStateMachine;
 import java.util.HashMap;
@@ -26,7 +27,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>Unit: bytes. Thread: any; never blocks.
  */
 final class ClientMemoryShares {
-    static final String OVER_SHARE = "client-over-share";
 
     private static final int SCARCE_PERCENT = 75;
     private static final int UNLIMITED_PERCENT = 100;
@@ -164,7 +164,7 @@ final class ClientMemoryShares {
         reported.forEach(
                 (address, left) -> {
                     if (left <= 0 && reported.remove(address, left)) {
-                        findings.withdraw(OVER_SHARE, place(address));
+                        findings.withdraw(FindingKind.CLIENT_OVER_SHARE, place(address));
                     }
                 });
     }
@@ -184,18 +184,12 @@ final class ClientMemoryShares {
                 reported.size() < REPORTED_MAX && reported.put(address, CHECKS_REPORTED) == null;
         if (isNew) {
             findings.report(
-                    new Findings.Finding(
-                            OVER_SHARE,
+                    FindingKind.CLIENT_OVER_SHARE.at(
                             place(address),
-                            "it uses its share of the memory for %s, %s (%s), and gets no more"
-                                            .formatted(
-                                                    gauge.kind().description(),
-                                                    MemoryGauge.format(most),
-                                                    clientShare.key())
-                                    + " while more than "
-                                    + SCARCE_PERCENT
-                                    + " % are in use",
-                            "see what it registers, or give the node a larger heap"));
+                            gauge.kind().description(),
+                            MemoryGauge.format(most),
+                            clientShare.key(),
+                            SCARCE_PERCENT));
         }
     }
 

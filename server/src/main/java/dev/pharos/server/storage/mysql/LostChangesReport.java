@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.mysql;
 
+import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NodeRuntime;
 import java.time.Duration;
@@ -9,7 +10,6 @@ import org.slf4j.LoggerFactory;
 /** Reports changes that a database has lost. Thread: any. */
 final class LostChangesReport {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
-    private static final String NAME = "changes-lost";
 
     /** Time in which operators see the finding; nothing else shows that they have. */
     private static final Duration SHOWN = Duration.ofDays(1);
@@ -30,31 +30,17 @@ final class LostChangesReport {
                     lost.revisions(),
                     String.join(", ", lost.subjects()));
         }
-        show(
-                lost.revisions(),
-                "the database has gone back in time, with its accounts, and no longer has"
-                        + " these changes (a replica that was behind became the master, or an older"
-                        + " dump was restored)");
+        show(FindingKind.CHANGES_LOST.at(lost.revisions()));
     }
 
     /** Reports versions that this node had, and that an operator's decision has left out. */
     void reportDropped(long revision, int configs) {
-        show(
-                "revision " + revision,
-                "after an operator's decision, the database lacks versions of "
-                        + configs
-                        + " configurations that this node served");
+        show(FindingKind.VERSIONS_DROPPED.at("revision " + revision, configs));
     }
 
-    private void show(String place, String cause) {
-        findings.report(
-                new Findings.Finding(
-                        NAME,
-                        place,
-                        cause,
-                        "the versions are in the folder set-aside of the data folder, as zip"
-                                + " files to import; this finding ends after a day, and stays in"
-                                + " the log"));
-        runtime.after(SHOWN, runtime.tasks(), () -> findings.withdraw(NAME, place));
+    private void show(Findings.Finding finding) {
+        findings.report(finding);
+        runtime.after(
+                SHOWN, runtime.tasks(), () -> findings.withdraw(finding.kind(), finding.place()));
     }
 }

@@ -2,6 +2,7 @@ package dev.pharos.server.storage.mysql;
 
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.ConfigView;
+import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
 import java.io.IOException;
 import java.util.List;
@@ -18,8 +19,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ReloadGuard {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
-    private static final String REPLACED = "database-replaced";
-    private static final String REMOVALS_HELD = "removals-held";
     private static final String PLACE = "database";
 
     /** Configurations that may disappear at once without a trace in the history. */
@@ -76,10 +75,14 @@ final class ReloadGuard {
             int removalsMax = Math.max(REMOVALS_MAX, hasGoneBack ? served.views().size() / 2 : 0);
             if (replaced.removed() > removalsMax) {
                 throw hold(
-                        REMOVALS_HELD,
+                        FindingKind.REMOVALS_HELD.at(
+                                PLACE,
+                                replaced.removed(),
+                                served.views().size(),
+                                served.counters().revision(),
+                                commandOptions()),
                         replaced.removed()
-                                + " configurations have disappeared from its tables at once",
-                        served);
+                                + " configurations have disappeared from its tables at once");
             }
         }
         setAside(replaced.views());
@@ -93,41 +96,36 @@ final class ReloadGuard {
     /** Refuses a database that is not the one that {@code served} is from. */
     ReloadRefusedException holdReplaced(ConfigState.Snapshot served) {
         return hold(
-                REPLACED,
-                "it was made anew or is another one, as its table pharos_state shows",
-                served);
+                FindingKind.DATABASE_REPLACED.at(
+                        PLACE,
+                        served.views().size(),
+                        served.counters().revision(),
+                        commandOptions()),
+                "it was made anew or is another one, as its table pharos_state shows");
     }
 
     /** The node is level with the database. */
     void release() {
         if (isHolding) {
             isHolding = false;
-            findings.withdraw(REPLACED, PLACE);
-            findings.withdraw(REMOVALS_HELD, PLACE);
+            findings.withdraw(FindingKind.DATABASE_REPLACED, PLACE);
+            findings.withdraw(FindingKind.REMOVALS_HELD, PLACE);
         }
     }
 
-    private ReloadRefusedException hold(String name, String cause, ConfigState.Snapshot served) {
-        String options = copy.map(LocalCopy::commandOptions).orElse("");
-        String remedy =
-                ("if a dump is being loaded, wait for its end; otherwise `pharos database"
-                                + " write-back%s` writes this node's copy into the database"
-                                + " (choose the node with the highest revision), and `pharos"
-                                + " database accept-loss%s` serves what the database has")
-                        .formatted(options, options);
+    private String commandOptions() {
+        return copy.map(LocalCopy::commandOptions).orElse("");
+    }
+
+    private ReloadRefusedException hold(Findings.Finding finding, String cause) {
         isHolding = true;
-        findings.withdraw(name.equals(REPLACED) ? REMOVALS_HELD : REPLACED, PLACE);
-        findings.report(
-                new Findings.Finding(
-                        name,
-                        PLACE,
-                        ("the database is not followed: %s; this node serves its copy (%d"
-                                        + " configurations, revision %d) and refuses changes of"
-                                        + " configurations")
-                                .formatted(
-                                        cause, served.views().size(), served.counters().revision()),
-                        remedy));
-        return new ReloadRefusedException(cause, remedy);
+        findings.withdraw(
+                finding.kind() == FindingKind.DATABASE_REPLACED
+                        ? FindingKind.REMOVALS_HELD
+                        : FindingKind.DATABASE_REPLACED,
+                PLACE);
+        findings.report(finding);
+        return new ReloadRefusedException(cause, finding.remedy());
     }
 
     private void setAside(List<ConfigView> views) throws ReloadRefusedException {

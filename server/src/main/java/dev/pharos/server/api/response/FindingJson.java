@@ -1,0 +1,28 @@
+package dev.pharos.server.api.response;
+
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.spi.Findings.Finding;
+import java.time.temporal.ChronoUnit;
+
+/** JSON form of a finding, the same in the health document, the console and the command line. */
+public final class FindingJson {
+    private FindingJson() {}
+
+    /** Writes the members of a finding. */
+    public static void write(JsonWriter json, Finding finding) {
+        json.text("name", finding.name())
+                .text("place", finding.place())
+                .text("cause", finding.cause())
+                .text("remedy", finding.remedy());
+        finding.since()
+                .ifPresent(
+                        time ->
+                                json.text(
+                                        "since", time.truncatedTo(ChronoUnit.SECONDS).toString()));
+        json.object(
+                "zh",
+                zh ->
+                        zh.text("cause", finding.causeText().chinese())
+                                .text("remedy", finding.remedyText().chinese()));
+    }
+}
