@@ -25,6 +25,11 @@ public final class CliProcess {
 
     /** Runs a command. Fails: when it has not ended within five minutes. */
     public static Result types(String... words) {
+        return typesAfter(List.of(), words);
+    }
+
+    /** Like {@link #types}, with words before the command, such as those of a network namespace. */
+    public static Result typesAfter(List<String> before, String... words) {
         try {
             Path output = Files.createTempFile("said", ".txt");
             String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -32,11 +37,12 @@ public final class CliProcess {
             command.addAll(NodeProcess.FLAGS);
             command.addAll(List.of("-cp", ServerBuild.current().classpath(), MAIN));
             command.addAll(List.of(words));
-            Process process =
-                    CLASSES.start(
-                            new ProcessBuilder(command)
-                                    .redirectErrorStream(true)
-                                    .redirectOutput(output.toFile()));
+            command.addAll(0, before);
+            ProcessBuilder builder =
+                    new ProcessBuilder(command)
+                            .redirectErrorStream(true)
+                            .redirectOutput(output.toFile());
+            Process process = before.isEmpty() ? CLASSES.start(builder) : builder.start();
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new AssertionError("no end of pharos " + String.join(" ", words));

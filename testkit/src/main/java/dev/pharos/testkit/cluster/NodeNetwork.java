@@ -3,8 +3,11 @@ package dev.pharos.testkit.cluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A network on this machine with a namespace for each node, in which the connection from one node
@@ -76,6 +79,43 @@ public final class NodeNetwork implements AutoCloseable {
                 "eth0",
                 "nud",
                 "permanent");
+    }
+
+    /** Returns the address at which nodes reach this machine. */
+    public String outsideAddress() {
+        return prefix + OUTSIDE;
+    }
+
+    /**
+     * Narrows the link on which a node sends, so that its packets queue up, and are dropped when
+     * the queue is full.
+     */
+    public void narrow(int node, int kilobitsPerSecond, Duration delayMax) {
+        run(
+                "tc",
+                "-n",
+                namespace(node),
+                "qdisc",
+                "replace",
+                "dev",
+                "eth0",
+                "root",
+                "tbf",
+                "rate",
+                kilobitsPerSecond + "kbit",
+                "burst",
+                "2kb",
+                "latency",
+                delayMax.toMillis() + "ms");
+    }
+
+    /** Ends {@link #narrow}, and returns the number of packets that were dropped. */
+    public long widen(int node) {
+        String statistics =
+                execute("tc", "-s", "-n", namespace(node), "qdisc", "show", "dev", "eth0").text;
+        run("tc", "-n", namespace(node), "qdisc", "del", "dev", "eth0", "root");
+        Matcher dropped = Pattern.compile("dropped (\\d+)").matcher(statistics);
+        return dropped.find() ? Long.parseLong(dropped.group(1)) : 0;
     }
 
     /** Removes all cuts. */

@@ -51,7 +51,7 @@ public final class NodeProcess implements AutoCloseable {
      * @param before words before its command
      * @param flags further JVM flags
      */
-    record Site(String host, int port, List<String> before, List<String> flags) {
+    public record Site(String host, int port, List<String> before, List<String> flags) {
         static Site loopback(int port) {
             return new Site("127.0.0.1", port, List.of(), List.of());
         }
@@ -89,6 +89,19 @@ public final class NodeProcess implements AutoCloseable {
         Folders.emptied(folder);
         Site site = Site.loopback(FreePorts.forNode()).with(flags);
         NodeProcess node = new NodeProcess(ServerBuild.current(), folder, site, List.of(options));
+        node.awaitReady();
+        return node;
+    }
+
+    /**
+     * Like {@link #start}, at another address than loopback and with the data elsewhere.
+     *
+     * @param data an empty folder
+     */
+    public static NodeProcess startAt(Site site, Path folder, Path data, List<String> options)
+            throws IOException {
+        Files.createSymbolicLink(Folders.emptied(folder).resolve("data"), data);
+        NodeProcess node = new NodeProcess(ServerBuild.current(), folder, site, options);
         node.awaitReady();
         return node;
     }

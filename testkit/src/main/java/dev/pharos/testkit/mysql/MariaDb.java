@@ -168,6 +168,11 @@ public final class MariaDb implements AutoCloseable {
         signal("-CONT");
     }
 
+    /** Returns the folder of its tables. */
+    public Path dataFolder() {
+        return folder.resolve("data");
+    }
+
     /** Starts it again after {@link #kill}, and waits until it answers. */
     public void restart() {
         process = launch();

@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
  * Clients that read configurations with strong consistency and replace them by compare-and-set,
  * each time at a random node, whether it runs or not. All responses are recorded.
  */
-final class CompareAndSetWriters implements AutoCloseable {
+public final class CompareAndSetWriters implements AutoCloseable {
     private static final String FIRST = "first";
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Duration PAUSE = Duration.ofMillis(20);
@@ -49,13 +49,13 @@ final class CompareAndSetWriters implements AutoCloseable {
     private final AtomicInteger unknown = new AtomicInteger();
     private final CountDownLatch over = new CountDownLatch(1);
 
-    CompareAndSetWriters(List<NodeProcess> nodes, int keys) {
+    public CompareAndSetWriters(List<NodeProcess> nodes, String prefix, int keys) {
         this.nodes = nodes;
-        this.keys = IntStream.range(0, keys).mapToObj(i -> "cas" + i).toList();
+        this.keys = IntStream.range(0, keys).mapToObj(i -> prefix + i).toList();
     }
 
     /** Publishes the first value of each key, and starts the clients. */
-    void start(int callers, long seed) {
+    public void start(int callers, long seed) {
         for (String key : keys) {
             checkers.put(key, new LinearizabilityChecker(key, FIRST));
             await().ignoreExceptionsInstanceOf(IOException.class)
@@ -69,7 +69,7 @@ final class CompareAndSetWriters implements AutoCloseable {
     }
 
     /** Returns the number of acknowledged writes so far. */
-    int done() {
+    public int done() {
         return done.get();
     }
 
@@ -79,12 +79,12 @@ final class CompareAndSetWriters implements AutoCloseable {
     }
 
     /** Returns the configurations that are written, all in the group {@code g}. */
-    List<String> keys() {
+    public List<String> keys() {
         return keys;
     }
 
     /** Stops the clients, and returns the history of each key. */
-    List<LinearizabilityChecker> checkers() throws InterruptedException {
+    public List<LinearizabilityChecker> checkers() throws InterruptedException {
         over.countDown();
         for (Thread thread : threads) {
             thread.join();

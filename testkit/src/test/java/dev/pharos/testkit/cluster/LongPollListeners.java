@@ -25,7 +25,7 @@ import org.awaitility.Awaitility;
  * the same node. After an error or without a change a client may continue at another node, as
  * behind a proxy. The values that each has read are recorded in order.
  */
-final class LongPollListeners implements AutoCloseable {
+public final class LongPollListeners implements AutoCloseable {
     private static final int HANGS = 10_000;
     private static final Duration ANSWER = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofMillis(50);
@@ -42,12 +42,12 @@ final class LongPollListeners implements AutoCloseable {
     private final List<Listener> listeners = new ArrayList<>();
     private final CountDownLatch over = new CountDownLatch(1);
 
-    LongPollListeners(List<NodeProcess> nodes) {
+    public LongPollListeners(List<NodeProcess> nodes) {
         this.nodes = nodes;
     }
 
     /** Starts listeners of a configuration that exists. */
-    void start(String key, int count, long seed) {
+    public void start(String key, int count, long seed) {
         for (int i = 0; i < count; i++) {
             Listener listener = new Listener(key, new Random(seed + i));
             listeners.add(listener);
@@ -56,7 +56,7 @@ final class LongPollListeners implements AutoCloseable {
     }
 
     /** Returns the values that each listener has read, once all have read the current one. */
-    List<List<String>> awaitLast(String key) {
+    public List<List<String>> awaitLast(String key) {
         String[] strong = {"consistency", "strong", "group", "g", "dataId", key};
         try (Curl curl = new Curl(nodes.getFirst().address())) {
             Awaitility.await(key + " is the same for all listeners")
@@ -72,7 +72,8 @@ final class LongPollListeners implements AutoCloseable {
         return values(key);
     }
 
-    private List<List<String>> values(String key) {
+    /** Returns the values that each listener has read so far. */
+    public List<List<String>> values(String key) {
         return listeners.stream()
                 .filter(listener -> listener.key.equals(key))
                 .map(listener -> List.copyOf(listener.values))

@@ -1,8 +1,5 @@
 package dev.pharos.testkit.cluster;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
@@ -13,15 +10,10 @@ import java.lang.constant.MethodTypeDesc;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
 import java.time.Duration;
 import java.util.List;
-import java.util.jar.Attributes;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +34,10 @@ public final class ShiftedClock {
      * @param folder for the agent's jar
      */
     static List<String> flags(Duration ahead, Path folder) {
-        return List.of("-javaagent:" + jar(folder), "-D" + NAME + "=" + ahead.toMillis());
+        Path jar =
+                AgentJar.write(
+                        folder.resolve("shifted-clock.jar"), ShiftedClock.class, Shift.class);
+        return List.of("-javaagent:" + jar, "-D" + NAME + "=" + ahead.toMillis());
     }
 
     /** Returns the shifted time. Unit: milliseconds since 1970. */
@@ -53,31 +48,6 @@ public final class ShiftedClock {
     /** Called by the JVM before the classes of the node are loaded. */
     public static void premain(String argument, Instrumentation jvm) {
         jvm.addTransformer(new Shift());
-    }
-
-    private static Path jar(Path folder) {
-        Path jar = folder.toAbsolutePath().resolve("shifted-clock.jar");
-        Manifest manifest = new Manifest();
-        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        manifest.getMainAttributes().putValue("Premain-Class", NAME);
-        try {
-            Files.createDirectories(jar.getParent());
-            try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
-                put(ShiftedClock.class, out);
-                put(Shift.class, out);
-            }
-        } catch (IOException failure) {
-            throw new UncheckedIOException(jar.toString(), failure);
-        }
-        return jar;
-    }
-
-    private static void put(Class<?> type, JarOutputStream jar) throws IOException {
-        String entry = type.getName().replace('.', '/') + ".class";
-        jar.putNextEntry(new JarEntry(entry));
-        try (InputStream in = type.getClassLoader().getResourceAsStream(entry)) {
-            in.transferTo(jar);
-        }
     }
 
     private static final class Shift implements ClassFileTransformer {

@@ -57,7 +57,8 @@ final class ThreeNodesFaultIT {
         Path folder = Path.of("target", "faults", "cut");
         try (NodeNetwork network = NodeNetwork.of(3);
                 NodeCluster cluster = NodeCluster.start(folder, network);
-                CompareAndSetWriters writers = new CompareAndSetWriters(cluster.nodes(), KEYS);
+                CompareAndSetWriters writers =
+                        new CompareAndSetWriters(cluster.nodes(), "cas", KEYS);
                 LongPollListeners listeners = new LongPollListeners(cluster.nodes())) {
             writers.start(CALLERS, seed);
             writers.keys().forEach(key -> listeners.start(key, LISTENERS, seed));
@@ -91,7 +92,8 @@ final class ThreeNodesFaultIT {
         long seed = Long.getLong("seed", 1);
         Random random = new Random(seed);
         try (NodeCluster cluster = NodeCluster.start(Path.of("target", "faults", name), 3);
-                CompareAndSetWriters writers = new CompareAndSetWriters(cluster.nodes(), KEYS);
+                CompareAndSetWriters writers =
+                        new CompareAndSetWriters(cluster.nodes(), "cas", KEYS);
                 LongPollListeners listeners = new LongPollListeners(cluster.nodes())) {
             writers.start(CALLERS, seed);
             writers.keys().forEach(key -> listeners.start(key, LISTENERS, seed));

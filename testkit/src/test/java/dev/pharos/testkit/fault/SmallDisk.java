@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
  * A file system of a few megabytes in memory. It needs the right to mount; without it, the test is
  * skipped.
  */
-record SmallDisk(Path folder) implements AutoCloseable {
+public record SmallDisk(Path folder) implements AutoCloseable {
     /** The file system allocates whole pages. */
     static final int PAGE_BYTES = 4096;
 
-    static SmallDisk at(Path folder, int megabytes) throws IOException {
+    public static SmallDisk at(Path folder, int megabytes) throws IOException {
         Path absolute = Files.createDirectories(folder.toAbsolutePath());
         run("umount", absolute.toString()); // removes what an aborted run has left
         String size = "size=" + megabytes + "m";
@@ -32,7 +32,7 @@ record SmallDisk(Path folder) implements AutoCloseable {
     }
 
     /** Fills the disk except for a number of pages. */
-    void leave(long pages) throws IOException {
+    public void leave(long pages) throws IOException {
         Files.deleteIfExists(largeFile());
         long fill = freeBytes() - pages * PAGE_BYTES;
         try (OutputStream out = Files.newOutputStream(largeFile())) {
@@ -40,10 +40,14 @@ record SmallDisk(Path folder) implements AutoCloseable {
             for (long written = 0; written < fill; written += PAGE_BYTES) {
                 out.write(page);
             }
+        } catch (IOException full) {
+            if (pages > 0) {
+                throw full;
+            } // otherwise a node that writes too has taken the last pages
         }
     }
 
-    void makeRoom() throws IOException {
+    public void makeRoom() throws IOException {
         Files.delete(largeFile());
     }
 

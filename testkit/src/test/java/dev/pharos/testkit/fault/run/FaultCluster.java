@@ -1,0 +1,262 @@
+package dev.pharos.testkit.fault.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.testkit.cluster.Folders;
+import dev.pharos.testkit.cluster.NodeNetwork;
+import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.fault.SmallDisk;
+import dev.pharos.testkit.golden.json.JsonReader;
+import dev.pharos.testkit.golden.json.JsonValue;
+import dev.pharos.testkit.mysql.MariaDb;
+import dev.pharos.testkit.mysql.NacosDatabase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Three nodes, each in a network namespace, with a disk in memory and a clock of its own, and
+ * perhaps a database. A fourth place is for a node that joins for a while.
+ */
+final class FaultCluster implements AutoCloseable {
+    static final int SIZE = 3;
+    private static final int PORT = 8848;
+    private static final int DISK_MEGABYTES = 160;
+
+    private final Path folder;
+    private final List<String> flags;
+    private final Deque<Runnable> closing = new ArrayDeque<>();
+    private final NodeNetwork network;
+    private final Http http = new Http();
+    private final List<SmallDisk> disks = new ArrayList<>();
+    private final List<NodeProcess> nodes = new ArrayList<>();
+    private Optional<MariaDb> database = Optional.empty();
+
+    /** Where the configurations are kept. */
+    enum Store {
+        DATA_FOLDER,
+        MYSQL
+    }
+
+    private FaultCluster(Path folder, List<String> flags) {
+        this.folder = Folders.emptied(folder).toAbsolutePath();
+        this.flags = flags;
+        this.network = NodeNetwork.of(SIZE + 1);
+        closing.push(network::close);
+        closing.push(http::close);
+    }
+
+    /** Starts the nodes with these JVM flags, and waits until all serve. */
+    static FaultCluster start(Path folder, Store store, List<String> flags) throws IOException {
+        assumeThat(NodeNetwork.possible()).as("network namespaces are available").isTrue();
+        assumeThat(findFaketime()).as("the package libfaketime is installed").isPresent();
+        FaultCluster cluster = new FaultCluster(folder, flags);
+        try {
+            cluster.open(store);
+            return cluster;
+        } catch (IOException | RuntimeException | AssertionError failure) {
+            cluster.close();
+            throw failure;
+        }
+    }
+
+    private void open(Store store) throws IOException {
+        if (store == Store.MYSQL) {
+            MariaDb server =
+                    MariaDb.start(
+                            folder.resolve("mariadb"),
+                            "--bind-address=127.0.0.1," + network.outsideAddress());
+            closing.push(server::close);
+            NacosDatabase.create(server);
+            database = Optional.of(server);
+        }
+        list(SIZE);
+        for (int i = 0; i < SIZE; i++) {
+            SmallDisk disk = SmallDisk.at(folder.resolve("disk" + i), DISK_MEGABYTES);
+            closing.push(disk::close);
+            disks.add(disk);
+            NodeProcess node = startNode(i, Files.createDirectory(disk.folder().resolve("data")));
+            closing.push(node::close);
+            nodes.add(node);
+        }
+        awaitServing();
+    }
+
+    private NodeProcess startNode(int place, Path data) throws IOException {
+        setClock(place, Duration.ZERO);
+        List<String> before = new ArrayList<>(network.inside(place));
+        before.addAll(
+                List.of(
+                        "env",
+                        "LD_PRELOAD=" + findFaketime().orElseThrow(),
+                        "FAKETIME_TIMESTAMP_FILE=" + clockFile(place),
+                        "FAKETIME_CACHE_DURATION=1",
+                        "FAKETIME_DONT_FAKE_MONOTONIC=1",
+                        "FAKETIME_FORCE_MONOTONIC_FIX=0",
+                        "NO_FAKE_STAT=1"));
+        List<String> settings =
+                new ArrayList<>(
+                        List.of(
+                                "nacos.standalone=false",
+                                "pharos.cluster.file=" + folder.resolve("cluster.conf"),
+                                "pharos.cluster.secret=known-to-the-nodes-of-this-run-alone",
+                                "pharos.snapshot.entries=500",
+                                "nacos.logs.path=" + folder.resolve("logs" + place)));
+        database.ifPresent(
+                server ->
+                        settings.addAll(
+                                NacosDatabase.settings(
+                                        server.url("nacos")
+                                                .replace("127.0.0.1", network.outsideAddress()),
+                                        MariaDb.USER)));
+        List<String> allFlags = Stream.concat(Stream.of("-Xmx512m"), flags.stream()).toList();
+        return NodeProcess.startAt(
+                new NodeProcess.Site(network.address(place), PORT, before, allFlags),
+                folder.resolve("node" + place),
+                data,
+                settings.stream().map(one -> "--set=" + one).toList());
+    }
+
+    private static Optional<Path> findFaketime() throws IOException {
+        try (Stream<Path> folders = Files.list(Path.of("/usr/lib"))) {
+            return folders.map(one -> one.resolve("faketime/libfaketime.so.1"))
+                    .filter(Files::exists)
+                    .findFirst();
+        }
+    }
+
+    List<NodeProcess> nodes() {
+        return nodes;
+    }
+
+    NodeProcess node(int place) {
+        return nodes.get(place);
+    }
+
+    NodeNetwork network() {
+        return network;
+    }
+
+    SmallDisk disk(int place) {
+        return disks.get(place);
+    }
+
+    MariaDb database() {
+        return database.orElseThrow();
+    }
+
+    Http http() {
+        return http;
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    /** Sets the wall clock of one node's process; the machine's clock stays. */
+    void setClock(int place, Duration ahead) throws IOException {
+        replace(clockFile(place), "%+d\n".formatted(ahead.toSeconds()));
+    }
+
+    private Path clockFile(int place) {
+        return folder.resolve("clock" + place);
+    }
+
+    /** Writes the list of nodes, which all of them read. */
+    void list(int size) throws IOException {
+        replace(
+                folder.resolve("cluster.conf"),
+                IntStream.range(0, size)
+                        .mapToObj(i -> network.address(i) + ":" + PORT + "\n")
+                        .collect(Collectors.joining()));
+    }
+
+    private void replace(Path file, String text) throws IOException {
+        Files.move(
+                Files.writeString(folder.resolve("new"), text),
+                file,
+                StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Starts a node without data at the fourth place. */
+    NodeProcess startFourth() throws IOException {
+        return startNode(SIZE, Folders.emptied(folder.resolve("disk" + SIZE)));
+    }
+
+    /** Waits until the three nodes see the same leader among them, and returns its place. */
+    int leader() {
+        return await("one leader")
+                .pollDelay(Duration.ZERO)
+                .until(this::findLeader, OptionalInt::isPresent)
+                .orElseThrow();
+    }
+
+    private OptionalInt findLeader() {
+        List<String> seen =
+                nodes.stream()
+                        .map(node -> http.send(node, "GET", "/v1/ns/raft/state"))
+                        .map(FaultCluster::leaderIn)
+                        .distinct()
+                        .toList();
+        return IntStream.range(0, SIZE)
+                .filter(i -> seen.equals(List.of(node(i).address())))
+                .findFirst();
+    }
+
+    private static String leaderIn(Http.Answer state) {
+        return !state.isOk()
+                ? ""
+                : JsonReader.members(state.body()).elements("peers").stream()
+                        .map(JsonValue.Members.class::cast)
+                        .filter(peer -> peer.text("state").equals(Optional.of("LEADER")))
+                        .map(peer -> peer.text("ip").orElseThrow())
+                        .collect(Collectors.joining(" "));
+    }
+
+    /** Returns whether a node follows a leader with a vote, as it reports itself. */
+    boolean votes(NodeProcess node) {
+        Http.Answer members = http.send(node, "GET", "/v1/core/cluster/self");
+        return members.body().contains("\"role\":\"FOLLOWER\"")
+                || members.body().contains("\"role\":\"LEADER\"");
+    }
+
+    /** Waits until each node has a vote, takes writes and is ready. */
+    void awaitServing() {
+        for (NodeProcess node : nodes) {
+            await(node.address() + " serves")
+                    .pollDelay(Duration.ZERO)
+                    .untilAsserted(
+                            () -> {
+                                assertThat(node.isRunning()).as("the process runs").isTrue();
+                                assertThat(
+                                                http.send(
+                                                                node,
+                                                                "GET",
+                                                                "/v1/console/health/readiness")
+                                                        .body())
+                                        .isEqualTo("OK");
+                                assertThat(votes(node)).as("it votes").isTrue();
+                            });
+        }
+    }
+
+    @Override
+    public void close() {
+        while (!closing.isEmpty()) {
+            closing.pop().run();
+        }
+    }
+}

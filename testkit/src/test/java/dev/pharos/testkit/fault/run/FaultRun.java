@@ -1,0 +1,168 @@
+package dev.pharos.testkit.fault.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.NodeProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+
+/**
+ * A cluster under clients, on which faults are made one at a time. The histories are judged after
+ * each.
+ */
+final class FaultRun implements AutoCloseable {
+    private final FaultCluster cluster;
+    private final Random random;
+    private final Duration settling;
+    private final Registrations registrations;
+    private final Subscription subscription;
+    private final List<Writers> earlier = new ArrayList<>();
+    private final Set<String> setAside = new HashSet<>();
+
+    /** Result of one fault. */
+    record Round(
+            FaultKind fault,
+            int acknowledged,
+            Duration outage,
+            List<Promise.Violation> violations) {}
+
+    /**
+     * Starts the clients that live through all faults.
+     *
+     * @param settling time after the repair of a fault in which nodes and clients must agree
+     */
+    FaultRun(FaultCluster cluster, Random random, Duration settling) {
+        this.cluster = cluster;
+        this.random = random;
+        this.settling = settling;
+        this.registrations = new Registrations(cluster);
+        this.subscription = new Subscription(cluster);
+    }
+
+    Round round(FaultKind fault) throws IOException, InterruptedException {
+        String name = "round" + earlier.size();
+        List<Promise.Violation> found = new ArrayList<>();
+        registrations.register(name + "-leaving");
+        Writers writers = new Writers(cluster, name);
+        int acknowledged = 0;
+        if (fault == FaultKind.REWIND_DATABASE) {
+            // The database itself breaks the order of writes; what it loses must be set aside.
+            suffer(fault, name, writers);
+            found.addAll(Loops.awaitNone(settling, () -> writers.lost(readSetAside())));
+        } else {
+            try (SharedConfigs shared = new SharedConfigs(cluster, name, random.nextLong())) {
+                suffer(fault, name, writers);
+                found.addAll(shared.judge(cluster, settling));
+                acknowledged = shared.acknowledged();
+            }
+            found.addAll(Loops.awaitNone(settling, () -> writers.lost(setAside)));
+            found.addAll(writers.falseAbsences());
+        }
+        if (!earlier.isEmpty()) {
+            Writers any = earlier.get(random.nextInt(earlier.size()));
+            found.addAll(Loops.awaitNone(settling, () -> any.lost(setAside)));
+        }
+        earlier.add(writers);
+        found.addAll(Loops.awaitNone(settling, () -> registrations.remaining(name + "-leaving")));
+        found.addAll(Loops.awaitNone(settling, subscription::outdated));
+        found.addAll(registrations.drainMissing());
+        found.addAll(subscription.drainMissing());
+        return new Round(
+                fault, acknowledged + writers.acknowledged(), writers.longestOutage(), found);
+    }
+
+    private void suffer(FaultKind fault, String name, Writers writers) throws IOException {
+        try {
+            writers.awaitProgress();
+            var changes =
+                    CompletableFuture.runAsync(
+                            () -> {
+                                registrations.deregister(name + "-leaving");
+                                subscription.move();
+                            },
+                            Thread::startVirtualThread);
+            fault.inject(cluster, random);
+            if (fault == FaultKind.REWIND_DATABASE) {
+                acceptLossIfHeld();
+            }
+            cluster.awaitServing();
+            changes.join();
+            writers.awaitProgress();
+        } finally {
+            writers.stop();
+        }
+    }
+
+    /**
+     * Nodes do not follow a database that has lost more than half of its configurations, until an
+     * operator decides.
+     */
+    private void acceptLossIfHeld() throws IOException {
+        NodeProcess node = cluster.node(0);
+        String health =
+                await("the nodes notice the loss")
+                        .until(
+                                () -> cluster.http().send(node, "GET", "/actuator/health").body(),
+                                now ->
+                                        now.contains("removals-held")
+                                                || (now.startsWith("{\"status\":\"UP\"")
+                                                        && now.contains("changes-lost")));
+        if (health.contains("removals-held")) {
+            CliProcess.Result said =
+                    CliProcess.typesAfter(
+                            cluster.network().inside(0),
+                            "database",
+                            "accept-loss",
+                            "--data",
+                            node.folder().resolve("data").toString());
+            assertThat(said.status()).as(said.text()).isZero();
+        }
+    }
+
+    /** Returns the data ids of all versions that nodes have set aside. */
+    private Set<String> readSetAside() {
+        for (NodeProcess node : cluster.nodes()) {
+            Path folder = node.folder().resolve("data/set-aside");
+            try (Stream<Path> files = Files.walk(folder)) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    try (ZipFile zip = new ZipFile(file.toFile())) {
+                        zip.stream()
+                                .forEach(
+                                        entry ->
+                                                setAside.add(
+                                                        Path.of(entry.getName())
+                                                                .getFileName()
+                                                                .toString()));
+                    }
+                }
+            } catch (IOException _) { // nothing is set aside yet, or a file is being written
+            }
+        }
+        return setAside;
+    }
+
+    /** Returns the writes of all rounds that a node lacks now. */
+    List<Promise.Violation> lost() {
+        return Loops.awaitNone(
+                settling,
+                () -> earlier.stream().flatMap(one -> one.lost(setAside).stream()).toList());
+    }
+
+    @Override
+    public void close() {
+        subscription.close();
+        registrations.close();
+    }
+}

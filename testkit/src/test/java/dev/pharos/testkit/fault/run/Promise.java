@@ -1,0 +1,19 @@
+package dev.pharos.testkit.fault.run;
+
+/** Promises that a run judges; {@code docs/reliability.md} has their words. */
+enum Promise {
+    DURABLE,
+    NO_FALSE_ABSENCE,
+    LINEARIZABLE,
+    LISTENERS_FOLLOW,
+    LIVE_INSTANCES_STAY,
+    DEREGISTERED_INSTANCES_GO,
+    SUBSCRIBERS_FOLLOW;
+
+    /** One case in which a promise was broken. */
+    record Violation(Promise promise, String text) {}
+
+    Violation broken(String text) {
+        return new Violation(this, text);
+    }
+}

@@ -1,0 +1,84 @@
+package dev.pharos.testkit.fault.run;
+
+import dev.pharos.testkit.client.ClientProcess;
+import dev.pharos.testkit.client.ClientRelease;
+import dev.pharos.testkit.client.ClientWorkspace;
+import dev.pharos.testkit.client.SeenInstance;
+import dev.pharos.testkit.cluster.NodeProcess;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Two official clients 2.5 that know all nodes: one provides an instance that stays and one that
+ * moves, the other subscribes to both.
+ */
+final class Subscription implements AutoCloseable {
+    private static final String STAYING = "staying";
+    private static final String MOVING = "moving";
+
+    private final ClientProcess provider;
+    private final ClientProcess subscriber;
+    private int port = 1;
+    private List<SeenInstance> lastSeen = List.of();
+
+    Subscription(FaultCluster cluster) {
+        this.provider = open(cluster, "provider");
+        this.subscriber = open(cluster, "subscriber");
+        for (String service : List.of(STAYING, MOVING)) {
+            register(service);
+            subscriber.call("subscribe", "service", service);
+            subscriber.expectInstances(service, seen -> seen.size() == 1);
+        }
+    }
+
+    private static ClientProcess open(FaultCluster cluster, String name) {
+        String nodes =
+                cluster.nodes().stream().map(NodeProcess::address).collect(Collectors.joining(","));
+        return ClientProcess.start(
+                        ClientRelease.NACOS_2_5, ClientWorkspace.at(nodes, cluster.folder(), name))
+                .open();
+    }
+
+    private void register(String service) {
+        provider.call(
+                "register", "service", service, "ip", "127.0.3.1", "port", String.valueOf(port));
+    }
+
+    /** Replaces the moving instance by one at another port. */
+    void move() {
+        port++;
+        register(MOVING);
+    }
+
+    /** Returns the lists since the last call in which the staying instance was missing. */
+    List<Promise.Violation> drainMissing() {
+        return subscriber.drainInstances(STAYING).stream()
+                .filter(List::isEmpty)
+                .map(
+                        _ ->
+                                Promise.LIVE_INSTANCES_STAY.broken(
+                                        "the subscriber received a list without the instance"))
+                .toList();
+    }
+
+    /**
+     * Returns a violation unless the subscriber's last list has the moved instance at its new port.
+     */
+    List<Promise.Violation> outdated() {
+        subscriber.drainInstances(MOVING).forEach(seen -> lastSeen = seen);
+        return SeenInstance.addresses(lastSeen).contains("127.0.3.1:" + port)
+                ? List.of()
+                : List.of(
+                        Promise.SUBSCRIBERS_FOLLOW.broken(
+                                "the subscriber has "
+                                        + SeenInstance.addresses(lastSeen)
+                                        + ", not the port "
+                                        + port));
+    }
+
+    @Override
+    public void close() {
+        provider.close();
+        subscriber.close();
+    }
+}
