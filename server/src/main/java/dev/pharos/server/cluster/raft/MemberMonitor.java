@@ -127,7 +127,8 @@ final class MemberMonitor implements MemberHealth {
         if (refusal != null && sources.transport.leaderCommitted() > progress.applied()) {
             return Optional.of(refusal);
         }
-        return progress.isLagging()
+        // Without a leader the lag cannot end, and ephemeral instances must be served all the same.
+        return progress.isLagging() && (hearsLeader() || sources.leaderTracker.leads())
                 ? Optional.of(
                         new Fault.Unavailable(
                                 "node " + name + " is catching up with the cluster", OTHER_NODE))
@@ -139,11 +140,12 @@ final class MemberMonitor implements MemberHealth {
      * reason to refuse a write.
      */
     Optional<Fault> lagBehindLeader() {
-        return progress.isLagging()
-                        && runtime.steadyMillis() - sources.transport.heardMillis()
-                                < NoLeaderReason.ELECTION_MILLIS
-                ? lag()
-                : Optional.empty();
+        return progress.isLagging() && hearsLeader() ? lag() : Optional.empty();
+    }
+
+    private boolean hearsLeader() {
+        return runtime.steadyMillis() - sources.transport.heardMillis()
+                < NoLeaderReason.ELECTION_MILLIS;
     }
 
     @Override
