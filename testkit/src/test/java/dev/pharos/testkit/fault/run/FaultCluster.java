@@ -114,7 +114,7 @@ final class FaultCluster implements AutoCloseable {
                                 "pharos.cluster.file=" + folder.resolve("cluster.conf"),
                                 "pharos.cluster.secret=known-to-the-nodes-of-this-run-alone",
                                 "pharos.snapshot.entries=500",
-                                "nacos.logs.path=" + folder.resolve("logs" + place)));
+                                "pharos.logs=" + folder.resolve("logs" + place)));
         database.ifPresent(
                 server ->
                         settings.addAll(
