@@ -122,6 +122,14 @@ public final class NamingState {
     public record RegistrationStatus(boolean unconfirmed, boolean hidden, boolean owned) {}
 
     /**
+     * Heartbeats of an address. Unit: milliseconds of the commands' clock.
+     *
+     * @param silentSinceMillis the start of its timeout
+     * @param receivedMillis its last heartbeat or registration that has reached this node
+     */
+    public record Heartbeats(long silentSinceMillis, Optional<Long> receivedMillis) {}
+
+    /**
      * Creates an empty state.
      *
      * @param emptyServiceMillis time after which a service without instances is removed, unless it
@@ -204,6 +212,33 @@ public final class NamingState {
         List<ServiceName> names = List.copyOf(changed);
         changed.clear();
         return names;
+    }
+
+    /**
+     * Returns when the addresses with heartbeats were last heard that have been removed from a
+     * service since the last call. Unit: milliseconds of the commands' clock.
+     */
+    public Map<ClientId, Long> drainLastHeard(ServiceName name) {
+        ServiceState service = services.get(name);
+        return service == null ? Collections.emptyMap() : service.drainLastHeard();
+    }
+
+    /** Finds the heartbeats of an address; empty if it has no registration that needs them. */
+    public Optional<Heartbeats> findHeartbeats(ServiceName name, ClientId client) {
+        return Optional.ofNullable(services.get(name))
+                .map(service -> service.ephemeral.get(client))
+                .filter(registration -> registration.sendsHeartbeats)
+                .map(
+                        registration ->
+                                new Heartbeats(
+                                        registration.lastHeardMillis,
+                                        Optional.of(registration.lastContactMillis)
+                                                .filter(at -> at != ClientRegistration.NEVER)));
+    }
+
+    public boolean isDisabledByOverride(ServiceName name, Instance.Address address) {
+        ServiceState service = services.get(name);
+        return service != null && service.findOverride(address).disables();
     }
 
     /** Returns the current view of a service; empty if it does not exist. */

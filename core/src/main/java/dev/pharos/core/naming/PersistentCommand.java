@@ -149,7 +149,7 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
                     this,
                     FIRST,
                     TRAIL,
-                    "override",
+                    override.equals(InstanceOverride.NONE) ? "remove-override" : "override",
                     () -> listed(targets) + changed(override.enabled(), override.weight()));
         }
     }

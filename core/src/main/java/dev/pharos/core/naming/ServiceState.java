@@ -7,8 +7,10 @@ import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -38,6 +40,9 @@ final class ServiceState {
     private final MemoryTotal total;
     private @Nullable ServiceDefinition definition;
     private long emptySinceMillis = Long.MAX_VALUE;
+
+    /** When the addresses were last heard that were removed since {@link #drainLastHeard}. */
+    private @Nullable TreeMap<ClientId, Long> lastHeard;
 
     /** Null while a single client has registered all instances. */
     private @Nullable InstanceIndex index;
@@ -202,7 +207,19 @@ final class ServiceState {
         if (before != null && index != null) {
             index.remove(client, before);
         }
+        if (before != null && before.sendsHeartbeats && !before.hidden) {
+            if (lastHeard == null) {
+                lastHeard = new TreeMap<>();
+            }
+            lastHeard.put(client, before.lastHeardMillis);
+        }
         return before;
+    }
+
+    Map<ClientId, Long> drainLastHeard() {
+        Map<ClientId, Long> all = lastHeard == null ? Collections.emptyMap() : lastHeard;
+        lastHeard = null;
+        return all;
     }
 
     /** Makes a registration visible with this health, and returns whether that changed anything. */

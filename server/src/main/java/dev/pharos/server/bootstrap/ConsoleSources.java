@@ -10,22 +10,28 @@ import dev.pharos.server.api.console.OverviewEndpoints;
 import dev.pharos.server.api.console.PushHistory;
 import dev.pharos.server.api.console.WriteRefusals;
 import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.naming.ServiceHistoryEndpoints;
 import dev.pharos.server.api.transfer.ConfigTransfers;
 import dev.pharos.server.bootstrap.storage.DurableLog;
+import dev.pharos.server.cluster.PeerInstanceRecords;
 import dev.pharos.server.healthcheck.SocketProber;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.config.ConfigListService;
 import dev.pharos.server.service.config.ConfigVersionService;
 import dev.pharos.server.service.naming.InstanceCheckService;
+import dev.pharos.server.service.naming.ServiceHistoryService;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
 import dev.pharos.server.spi.DatabaseControl;
 import dev.pharos.server.spi.Findings;
+import dev.pharos.server.spi.InstanceRecords;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.PeerLink;
 import dev.pharos.server.spi.PeerLiveness;
 import dev.pharos.server.spi.RaftRole;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -34,12 +40,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /** Numbers and events for the web console. */
 record ConsoleSources(
         ConfigStateMachine configs,
         Watched watched,
         InstanceCheckService checks,
+        Function<AccessControl, ServiceHistoryService> histories,
         PushHistory pushes,
         ChangeStreams changes) {
     /** Parts of the node whose changes consoles see. */
@@ -79,8 +87,16 @@ record ConsoleSources(
     private record ClusterState(
             List<NodeState> nodes, List<String> refused, List<Findings.Finding> findings) {}
 
+    /** {@code link} is absent on a standalone node. */
     static ConsoleSources of(
-            NodeRuntime runtime, StateMachines state, AllowedNetworks allowed, Watched watched) {
+            NodeRuntime runtime,
+            StateMachines state,
+            AllowedNetworks allowed,
+            Optional<PeerLink> link,
+            Watched watched) {
+        InstanceRecords here = state.naming();
+        Function<NodeId, InstanceRecords> peers =
+                link.map(nodes -> PeerInstanceRecords.open(runtime, nodes, here)).orElse(_ -> here);
         ConfigStateMachine configs = state.configs();
         PushMeter meter = watched.pushes();
         return new ConsoleSources(
@@ -88,6 +104,7 @@ record ConsoleSources(
                 watched,
                 new InstanceCheckService(
                         state.naming(), new SocketProber(runtime, allowed), allowed),
+                access -> new ServiceHistoryService(access, watched.cluster(), here, peers),
                 new PushHistory(
                         runtime,
                         () -> new PushHistory.Totals(meter.arrived(), meter.missing().sum())),
@@ -108,6 +125,7 @@ record ConsoleSources(
         AccountServices accounts = services.accounts();
         ConfigListService lists =
                 new ConfigListService(services.configs(), configs, accounts.access());
+        ServiceHistoryService history = histories.apply(accounts.access());
         return new Endpoints[] {
             new OverviewEndpoints(
                     services.catalog(),
@@ -118,7 +136,8 @@ record ConsoleSources(
                     watched.findings(),
                     changes,
                     accounts.accounts()),
-            new ConsoleServiceEndpoints(services.catalog(), services.instances(), checks),
+            new ConsoleServiceEndpoints(services.catalog(), services.instances(), checks, history),
+            new ServiceHistoryEndpoints(history, services.catalog()),
             new ConsoleConfigEndpoints(
                     services.configs(),
                     lists,

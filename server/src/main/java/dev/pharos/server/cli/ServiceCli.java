@@ -6,25 +6,30 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Command {@code service}: lists services and shows their instances. */
+/** Command {@code service}: lists services, and shows their instances and what became of them. */
 @Command(
         name = "service",
-        description = "List services and show their instances.",
+        description = "List services, and show their instances and their history.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
             "Examples:",
             "  pharos service list --namespace dev",
-            "  pharos service show orders --group shop --json"
+            "  pharos service show orders --group shop --json",
+            "  pharos service history orders --group shop",
+            "  pharos service find 10.0.0.7"
         })
 final class ServiceCli {
     @Command(
@@ -96,6 +101,143 @@ final class ServiceCli {
         return 0;
     }
 
+    @Command(
+            description =
+                    "Show what has happened to the instances of a service, and why; newest first.",
+            footer = {
+                "",
+                "Examples:",
+                "  pharos service history orders --group shop",
+                "  pharos service history orders --address 10.0.0.7:8080 --json"
+            })
+    int history(@Mixin TargetNode target, @Mixin OutputFormat format, @Mixin EventQuery query)
+            throws IOException {
+        JsonObject answer =
+                target.node().object("/v3/admin/ns/service/history", query.parameters());
+        JsonObject history =
+                answer.object("data").orElseThrow(() -> new IOException("the answer has no data"));
+        List<JsonObject> events = history.objects("pageItems");
+        List<String> silent = history.texts("silentNodes");
+        if (format.json()) {
+            format.print(
+                    json ->
+                            json.raw("events", TargetNode.toJsonArray(events))
+                                    .texts("silentNodes", silent));
+            return 0;
+        }
+        TextTable table = new TextTable("TIME", "INSTANCE", "EVENT", "NODE", "REASON");
+        for (JsonObject event : events) {
+            table.row(
+                    Instant.ofEpochMilli(event.number("time", 0))
+                            .truncatedTo(ChronoUnit.SECONDS)
+                            .toString(),
+                    address(event),
+                    event.text("event", "").toLowerCase(Locale.ROOT),
+                    event.text("node", ""),
+                    event.object("reason").map(reason -> reason.text("message", "")).orElse(""));
+        }
+        table.print(format.out());
+        long older = history.number("totalCount", 0) - events.size();
+        if (older > 0) {
+            format.err()
+                    .println("pharos: " + older + " older events are left out; --last shows more");
+        } else if (events.isEmpty()) {
+            format.err()
+                    .println(
+                            "pharos: no such event is known; check the name, --group and"
+                                    + " --namespace");
+        }
+        if (!silent.isEmpty()) {
+            format.err()
+                    .println(
+                            "pharos: events or reasons may be missing, because these nodes"
+                                    + " did not answer: "
+                                    + String.join(", ", silent));
+        }
+        return 0;
+    }
+
+    /** Events that {@code history} asks for. */
+    static final class EventQuery {
+        @Parameters(paramLabel = "SERVICE")
+        private String service = "";
+
+        @Option(names = "--group", defaultValue = "DEFAULT_GROUP", paramLabel = "NAME")
+        private String group = "";
+
+        @Option(names = "--namespace", defaultValue = "public", paramLabel = "ID")
+        private String namespace = "";
+
+        @Option(
+                names = "--address",
+                paramLabel = "IP[:PORT]",
+                description = "Only the instances at this address.")
+        private String address = "";
+
+        @Option(
+                names = "--last",
+                defaultValue = "50",
+                paramLabel = "N",
+                description = "Number of events; 50 by default.")
+        private int last;
+
+        Map<String, String> parameters() {
+            return Map.of(
+                    "serviceName",
+                    service,
+                    "groupName",
+                    group,
+                    "namespaceId",
+                    namespace,
+                    "address",
+                    address,
+                    "pageSize",
+                    String.valueOf(last));
+        }
+    }
+
+    @Command(
+            description = "Find the instances at an address, in all services and namespaces.",
+            footer = {
+                "",
+                "Examples:",
+                "  pharos service find 10.0.0.7",
+                "  pharos service find 10.0.0.7:8080 --json"
+            })
+    int find(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Parameters(paramLabel = "IP[:PORT]") String address)
+            throws IOException {
+        Map<String, String> search =
+                Map.of("address", address, "pageSize", String.valueOf(Integer.MAX_VALUE));
+        List<JsonObject> found =
+                target.node().object("/v3/admin/ns/instance/search", search).object("data").stream()
+                        .flatMap(data -> data.objects("pageItems").stream())
+                        .toList();
+        if (format.json()) {
+            format.print(json -> json.raw("instances", TargetNode.toJsonArray(found)));
+        } else {
+            TextTable table =
+                    new TextTable("NAMESPACE", "GROUP", "SERVICE", "ADDRESS", "HEALTHY", "ENABLED");
+            for (JsonObject one : found) {
+                table.row(
+                        one.text("namespaceId", ""),
+                        group(one),
+                        one.text("serviceName", ""),
+                        address(one),
+                        one.text("healthy", ""),
+                        one.text("enabled", ""));
+            }
+            table.print(format.out());
+        }
+        return found.isEmpty() ? CliMain.NEGATIVE : 0;
+    }
+
+    private static String address(JsonObject instance) {
+        return instance.text("ip", "") + ":" + instance.text("port", "");
+    }
+
     /** Asks the API v2, whose refusals have codes. */
     private static boolean isMissing(NodeClient node, Map<String, String> service)
             throws IOException {
@@ -108,7 +250,7 @@ final class ServiceCli {
                         "ADDRESS", "WEIGHT", "HEALTHY", "ENABLED", "EPHEMERAL", "CLUSTER", "META");
         for (JsonObject host : hosts) {
             table.row(
-                    host.text("ip", "") + ":" + host.text("port", ""),
+                    address(host),
                     host.text("weight", ""),
                     host.text("healthy", ""),
                     host.text("enabled", ""),

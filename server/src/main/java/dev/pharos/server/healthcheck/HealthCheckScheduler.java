@@ -12,13 +12,15 @@ import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.EncodedValue;
 import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
+import dev.pharos.server.spi.LastChecks;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Prober;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -30,9 +32,9 @@ import org.slf4j.LoggerFactory;
  * the replicated log.
  *
  * <p>Limit: {@value #RUNNING_MAX} checks run at a time; the others wait. Thread: all state belongs
- * to one loop.
+ * to one loop, but any thread may find the last checks.
  */
-public final class HealthCheckScheduler {
+public final class HealthCheckScheduler implements LastChecks {
     private static final Logger LOG = LoggerFactory.getLogger(HealthCheckScheduler.class);
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final Duration DEADLINE = Duration.ofMillis(500);
@@ -50,7 +52,7 @@ public final class HealthCheckScheduler {
     private final BooleanSupplier leads;
     private final Findings findings;
     private final Executor loop;
-    private final Map<Subject, CheckProgress> progresses = new HashMap<>();
+    private final Map<Subject, CheckProgress> progresses = new ConcurrentHashMap<>();
     private HealthCheckState.Settings settings = HealthCheckState.Settings.STANDARD;
     private long tick;
     private int runningChecks;
@@ -66,6 +68,7 @@ public final class HealthCheckScheduler {
         private boolean healthy;
         private boolean running;
         private boolean notAllowed;
+        private volatile Optional<Check> last = Optional.empty();
 
         CheckProgress(HealthCheckState healthCheckState, long dueNanos) {
             this.healthCheckState = healthCheckState;
@@ -99,6 +102,12 @@ public final class HealthCheckScheduler {
     /** Starts the checks. The settings are read again every second. */
     public void start(Supplier<HealthCheckState.Settings> plans) {
         runtime.after(TICK, loop, () -> tick(plans));
+    }
+
+    @Override
+    public Optional<Check> find(ServiceName service, Instance.Address address) {
+        return Optional.ofNullable(progresses.get(new Subject(service, address)))
+                .flatMap(progress -> progress.last);
     }
 
     private void tick(Supplier<HealthCheckState.Settings> plans) {
@@ -169,11 +178,18 @@ public final class HealthCheckScheduler {
                             if (failure != null) {
                                 LOG.warn("probe failed subject={}", subject, failure);
                             }
-                            Result outcome = failure == null ? result : Result.NO_RESPONSE;
+                            Prober.Outcome outcome =
+                                    failure == null
+                                            ? result
+                                            : new Prober.Outcome(Result.NO_RESPONSE);
+                            if (outcome.result() != Result.NOT_ALLOWED) {
+                                progress.last =
+                                        Optional.of(new Check(runtime.steadyMillis(), outcome));
+                            }
                             handle(
                                     subject,
                                     progress,
-                                    outcome,
+                                    outcome.result(),
                                     runtime.nanos() - sinceNanos,
                                     cluster);
                         },

@@ -37,12 +37,15 @@ public final class SocketProber implements Prober {
 
     /** Closes the socket at the deadline, whatever the check is waiting for. */
     @Override
-    public CompletionStage<Result> probe(
+    public CompletionStage<Outcome> probe(
             InstanceCluster.HealthChecker checker, String ip, int port, Duration deadline) {
-        CompletableFuture<Result> result = new CompletableFuture<>();
+        CompletableFuture<Outcome> result = new CompletableFuture<>();
         Socket socket = new Socket();
         NodeRuntime.Timer timer =
-                runtime.after(deadline, runtime.tasks(), () -> result.complete(Result.NO_RESPONSE));
+                runtime.after(
+                        deadline,
+                        runtime.tasks(),
+                        () -> result.complete(new Outcome(Result.NO_RESPONSE)));
         var _ =
                 result.whenComplete(
                         (_, _) -> {
@@ -53,28 +56,30 @@ public final class SocketProber implements Prober {
         return result;
     }
 
-    private Result check(
+    private Outcome check(
             Socket socket, InstanceCluster.HealthChecker checker, String ip, int port) {
         try {
             // Resolved once: a second lookup could return an address that is not allowed.
             InetAddress address = InetAddress.getByName(ip);
             if (!allowed.contains(address)) {
-                return Result.NOT_ALLOWED;
+                return new Outcome(Result.NOT_ALLOWED);
             }
             socket.connect(new InetSocketAddress(address, port));
             if (checker.type().equals("MYSQL")) {
-                return MysqlHandshake.exchange(
-                        socket, checker.properties().getOrDefault("user", ""));
+                String user = checker.properties().getOrDefault("user", "");
+                return new Outcome(MysqlHandshake.exchange(socket, user));
             }
             if (!checker.type().equals("HTTP")) {
-                return Result.ALIVE;
+                return new Outcome(Result.ALIVE);
             }
             socket.getOutputStream().write(request(checker, ip, port).getBytes(ISO_8859_1));
-            return resultOf(status(socket.getInputStream()));
+            int status = status(socket.getInputStream());
+            return new Outcome(resultOf(status), status);
         } catch (ConnectException _) {
-            return Result.REFUSED;
+            return new Outcome(Result.REFUSED);
         } catch (IOException | IllegalArgumentException _) {
-            return Result.NO_RESPONSE; // timeout, unknown host, connection reset or invalid port
+            return new Outcome(
+                    Result.NO_RESPONSE); // timeout, unknown host, connection reset or invalid port
         }
     }
 

@@ -22,7 +22,8 @@ public interface PeerLink {
         FORWARD(3),
         REPLICATION(4),
         CLIENT_QUERY(5),
-        DATABASE_CHANGE(6);
+        DATABASE_CHANGE(6),
+        INSTANCE_RECORDS(7);
 
         private final int number;
 

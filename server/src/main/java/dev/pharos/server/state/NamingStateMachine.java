@@ -8,7 +8,6 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.core.naming.InstanceList;
 import dev.pharos.core.naming.InstanceOverride;
 import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.naming.NamingSetting;
@@ -33,12 +32,14 @@ import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.spi.CatchUpStatus;
 import dev.pharos.server.spi.EncodedValue;
 import dev.pharos.server.spi.EphemeralState;
+import dev.pharos.server.spi.InstanceEvent;
+import dev.pharos.server.spi.InstanceRecords;
+import dev.pharos.server.spi.LastChecks;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.ReplicatedState;
 import dev.pharos.server.spi.ServiceList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,13 +62,13 @@ import org.slf4j.LoggerFactory;
  * <p>Thread: commands from any thread, applied one after another; views can be read from any
  * thread, without a lock.
  */
-public final class NamingStateMachine implements EphemeralState, ReplicatedState {
+public final class NamingStateMachine implements EphemeralState, ReplicatedState, InstanceRecords {
     private static final Logger LOG = LoggerFactory.getLogger(NamingStateMachine.class);
 
     /** Registrations that a client or node changes at a time: some milliseconds of work. */
     private static final int PART_MAX = 250;
 
-    private static final String OTHER_REASONS = ", or another reason at the same time";
+    private static final ChangeSource PAST = new ChangeSource.Past();
 
     private final NodeRuntime runtime;
     private final StateSettings settings;
@@ -89,12 +90,14 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
     private volatile Consumer<List<Delta>> changeListener = _ -> {};
     private volatile Consumer<List<Delta>> writeListener = _ -> {};
 
-    /**
-     * Services changed by the current batch: on request, and otherwise with the reason for the log.
-     */
-    private final Set<ServiceName> requestedChanges = new LinkedHashSet<>();
+    private volatile LastChecks lastChecks = LastChecks.NONE;
+    private final PendingRequests requests = new PendingRequests();
+    private final EventRecorder recorder;
+    private Optional<LiveNodes> lastLiveNodes = Optional.empty();
 
-    private final Map<ServiceName, String> otherChanges = new LinkedHashMap<>();
+    /** New views of the services that the current batch has changed; empty for a removed one. */
+    private final Map<ServiceName, Optional<ServiceView>> changed = new LinkedHashMap<>();
+
     private final SingleWriterQueue queue;
 
     public NamingStateMachine(
@@ -106,6 +109,12 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
                         settings.emptyServiceExpiry().toMillis(), settings.removesExpired());
         this.replicatedNamingState = new ReplicatedNamingState(state);
         this.dispatcher = dispatcher;
+        this.recorder =
+                new EventRecorder(
+                        runtime,
+                        state,
+                        requests,
+                        (service, address) -> lastChecks.find(service, address));
         this.loop = runtime.loop("naming");
         this.suspensions = new SuspensionDetector(settings.sweepInterval());
         this.refOffsetMillis = new AtomicLong(runtime.millis() - runtime.steadyMillis());
@@ -212,47 +221,86 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
         return CompletableFuture.supplyAsync(next, loop).thenCompose(stage -> stage);
     }
 
-    /**
-     * Applies a command. Changes that no request has caused are logged here with a reason; the
-     * service that received a request logs the others.
-     */
     private NamingOutcome apply(EphemeralCommand command) {
-        String reason =
-                switch (command) {
-                    case EphemeralCommand.Sweep _ -> "silent";
-                    case EphemeralCommand.Disconnect gone -> "connection ended: " + gone.client();
-                    case EphemeralCommand.Renew renew -> "beats again: " + renew.client();
-                    case EphemeralCommand.Register _, EphemeralCommand.Deregister _ -> "";
-                };
-        if (reason.isEmpty()) {
-            return replicatedNamingState.apply(command);
-        }
-        return withReason(reason, () -> replicatedNamingState.apply(command));
+        return observed(
+                new ChangeSource.Applied(command), () -> replicatedNamingState.apply(command));
     }
 
-    /** Runs {@code work}, and records its changes with a reason. */
-    private <T> T withReason(String reason, Supplier<T> work) {
-        requestedChanges.addAll(state.drainChanged());
+    /**
+     * Runs {@code work}, and records its changes as events. That is not left to the end of the
+     * batch, whose tasks have different reasons.
+     */
+    private <T> T observed(ChangeSource source, Supplier<T> work) {
+        collectChanges(PAST);
         T done = work.get();
-        state.drainChanged()
-                .forEach(
-                        name ->
-                                otherChanges.merge(
-                                        name, reason, NamingStateMachine::combineReasons));
+        collectChanges(source);
         return done;
+    }
+
+    private void collectChanges(ChangeSource source) {
+        for (ServiceName name : state.drainChanged()) {
+            Optional<ServiceView> now = state.view(name);
+            Optional<ServiceView> earlier = changed.put(name, now);
+            Map<ClientId, Long> lastHeard = state.drainLastHeard(name);
+            if (announcing && !source.equals(PAST)) {
+                Optional<ServiceView> before =
+                        earlier == null ? find(name).map(EncodedValue::value) : earlier;
+                recorder.record(
+                        new EventRecorder.Change(
+                                source, orEmpty(name, before), orEmpty(name, now), lastHeard));
+            }
+        }
+    }
+
+    private static ServiceView orEmpty(ServiceName name, Optional<ServiceView> view) {
+        return view.orElseGet(() -> ServiceView.empty(name));
+    }
+
+    /** Returns the requests under way, which tell who has caused an event. */
+    public PendingRequests requests() {
+        return requests;
+    }
+
+    /** Sets the health checks of this node, which tell why a persistent instance is unhealthy. */
+    public void setLastChecks(LastChecks checks) {
+        lastChecks = checks;
+    }
+
+    @Override
+    public CompletionStage<List<InstanceEvent>> events(ServiceName service) {
+        return queue.post(() -> recorder.events(service));
+    }
+
+    @Override
+    public CompletionStage<List<Contact>> contacts(
+            ServiceName service, List<Instance.Address> addresses) {
+        return queue.post(() -> recorder.contacts(service, addresses));
     }
 
     /** Applies a committed command. */
     public CompletionStage<NamingOutcome> committed(PersistentCommand command) {
         return queue.deliver(
                 () -> {
-                    NamingOutcome outcome = state.apply(command);
-                    // Commands that are read from the log at a start did not happen now.
-                    if (announcing && outcome.equals(NamingOutcome.DONE)) {
+                    if (isPast(command)) {
+                        return state.apply(command);
+                    }
+                    NamingOutcome outcome =
+                            observed(
+                                    new ChangeSource.Committed(command),
+                                    () -> state.apply(command));
+                    if (outcome.equals(NamingOutcome.DONE)) {
                         unhealthySince.record(command, runtime.millis());
                     }
                     return outcome;
                 });
+    }
+
+    /**
+     * Commands that are read from the log at a start, or fetched afterwards, did not happen now.
+     */
+    private boolean isPast(PersistentCommand command) {
+        return !announcing
+                || (catchUp.staleReason().isPresent() && requests.find(command).isEmpty());
     }
 
     /**
@@ -391,7 +439,11 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
 
     @Override
     public CompletionStage<AppliedCommand> applyForwarded(EphemeralCommand command) {
-        return queue.post(() -> replicatedNamingState.applyForwarded(command));
+        return queue.post(
+                () ->
+                        observed(
+                                new ChangeSource.Applied(command),
+                                () -> replicatedNamingState.applyForwarded(command)));
     }
 
     @Override
@@ -402,19 +454,23 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
     @Override
     public CompletionStage<NamingOutcome> deregister(
             Deregister command, Optional<WriteId> registered) {
-        return queue.post(() -> replicatedNamingState.deregister(command, registered));
+        return queue.post(
+                () ->
+                        observed(
+                                new ChangeSource.Applied(command),
+                                () -> replicatedNamingState.deregister(command, registered)));
     }
 
     @Override
     public CompletionStage<Boolean> applyInOrder(List<Delta> others) {
-        String reason =
-                others.isEmpty()
-                        ? ""
-                        : replicationReason(others.getFirst().id().incarnation().node());
+        ChangeSource source =
+                writer(others)
+                        .<ChangeSource>map(node -> new ChangeSource.Replicated(node, false))
+                        .orElse(PAST);
         return queue.post(
                 () ->
-                        withReason(
-                                reason,
+                        observed(
+                                source,
                                 () ->
                                         replicatedNamingState.applyInOrder(
                                                 others, runtime.steadyMillis())));
@@ -422,35 +478,41 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
 
     @Override
     public CompletionStage<Void> applyOutOfOrder(List<Delta> others) {
-        return postVoid(
-                () -> replicatedNamingState.applyOutOfOrder(others, runtime.steadyMillis()));
+        ChangeSource source =
+                writer(others).<ChangeSource>map(ChangeSource.Answered::new).orElse(PAST);
+        return inParts(
+                source,
+                () -> {
+                    replicatedNamingState.applyOutOfOrder(others, runtime.steadyMillis());
+                    return true;
+                });
+    }
+
+    private static Optional<NodeId> writer(List<Delta> writes) {
+        return writes.stream().findFirst().map(write -> write.id().incarnation().node());
     }
 
     @Override
     public CompletionStage<Void> merge(NodeId other, ReplicaState theirs) {
         StateMerge merge = new StateMerge(theirs);
         return inParts(
-                replicationReason(other),
+                new ChangeSource.Replicated(other, true),
                 () -> replicatedNamingState.merge(merge, PART_MAX, runtime.steadyMillis()));
     }
 
     /** Repeats some work until it says that it is done; commands of clients come in between. */
-    private CompletionStage<Void> inParts(String reason, Supplier<Boolean> part) {
-        return queue.post(() -> withReason(reason, part))
+    private CompletionStage<Void> inParts(ChangeSource source, Supplier<Boolean> part) {
+        return queue.post(() -> observed(source, part))
                 .thenCompose(
                         isDone ->
                                 isDone
                                         ? CompletableFuture.completedStage(null)
-                                        : onLoop(() -> inParts(reason, part)));
+                                        : onLoop(() -> inParts(source, part)));
     }
 
     @Override
     public void compactVersions(Set<NodeId> known, List<VersionVector> others) {
         var _ = postVoid(() -> replicatedNamingState.compactVersions(known, others));
-    }
-
-    private static String replicationReason(NodeId other) {
-        return "told by node " + other;
     }
 
     @Override
@@ -469,15 +531,17 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
                         () -> {
                             replicatedNamingState.updateLiveNodes(
                                     liveNodes, runtime.steadyMillis());
-                            return replicatedNamingState.connectionNodes();
+                            ChangeSource source =
+                                    ChangeSource.Liveness.of(lastLiveNodes, liveNodes);
+                            lastLiveNodes = Optional.of(liveNodes);
+                            return Map.entry(source, replicatedNamingState.connectionNodes());
                         })
-                .thenCompose(homes -> update(liveNodes).thenApply(_ -> homes));
+                .thenCompose(begun -> update(begun.getKey()).thenApply(_ -> begun.getValue()));
     }
 
-    private CompletionStage<Void> update(LiveNodes liveNodes) {
+    private CompletionStage<Void> update(ChangeSource liveness) {
         return inParts(
-                "nodes in reach: " + liveNodes.living(),
-                () -> replicatedNamingState.update(PART_MAX, runtime.steadyMillis()));
+                liveness, () -> replicatedNamingState.update(PART_MAX, runtime.steadyMillis()));
     }
 
     @Override
@@ -554,68 +618,23 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
                                 });
     }
 
-    /** Combines the reasons of one batch: keeps the first, and notes that there are others. */
-    private static String combineReasons(String first, String next) {
-        return first.equals(next) || first.endsWith(OTHER_REASONS) ? first : first + OTHER_REASONS;
-    }
-
-    /** Logs instances that were added, removed or changed their health without a request. */
-    private static void log(String reason, ServiceView before, ServiceView now) {
-        InstanceList.Difference difference = before.instances().differenceTo(now.instances());
-        Map<Instance.Address, Instance> were = difference.before();
-        Map<Instance.Address, Instance> are = difference.after();
-        were.forEach(
-                (address, was) -> {
-                    if (!are.containsKey(address)) {
-                        log("removed", was, reason, now);
-                    }
-                });
-        are.forEach(
-                (address, is) -> {
-                    Optional<Instance> was = Optional.ofNullable(were.get(address));
-                    if (was.isEmpty()) {
-                        log("added", is, reason, now);
-                    } else if (was.get().healthy() != is.healthy()) {
-                        log(is.healthy() ? "healthy" : "unhealthy", is, reason, now);
-                    }
-                });
-    }
-
-    private static void log(String event, Instance instance, String reason, ServiceView now) {
-        LOG.info(
-                "{} service={} instance={}:{} reason=\"{}\" instances={} healthy={}",
-                event,
-                now.name(),
-                instance.ip(),
-                instance.port(),
-                reason,
-                now.instances().size(),
-                now.instances().healthy());
-    }
-
     private void publish() {
         bytes = state.bytes();
         namingSettings = state.settings();
         dispatcher.setPushing(namingSettings.isOn(NamingSetting.PUSH));
-        Set<ServiceName> changed = new LinkedHashSet<>(requestedChanges);
-        changed.addAll(state.drainChanged());
-        changed.addAll(otherChanges.keySet());
+        collectChanges(PAST);
         List<Delta> written = replicatedNamingState.drain();
         if (!changed.isEmpty()) {
             changeListener.accept(written); // called first, because saving the writes takes longest
         }
-        for (ServiceName name : changed) {
-            Optional<EncodedValue<ServiceView>> view = state.view(name).map(EncodedValue::new);
+        for (var change : changed.entrySet()) {
+            ServiceName name = change.getKey();
+            Optional<EncodedValue<ServiceView>> view = change.getValue().map(EncodedValue::new);
             Optional<ServiceView> before = find(name).map(EncodedValue::value);
             views.set(name, view);
             if (announcing) {
                 EncodedValue<ServiceView> now =
                         view.orElseGet(() -> new EncodedValue<>(ServiceView.empty(name)));
-                String reason = otherChanges.get(name);
-                if (reason != null) {
-                    ServiceView was = before.orElseGet(() -> ServiceView.empty(name));
-                    log(reason, was, now.value());
-                }
                 dispatcher.changed(name, now);
                 boolean existed = before.filter(was -> !was.instances().isEmpty()).isPresent();
                 boolean exists = !now.value().instances().isEmpty();
@@ -624,8 +643,7 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
                 }
             }
         }
-        requestedChanges.clear();
-        otherChanges.clear();
+        changed.clear();
         if (!written.isEmpty()) {
             writeListener.accept(written);
         }

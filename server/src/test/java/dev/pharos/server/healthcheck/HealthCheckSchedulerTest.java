@@ -23,6 +23,7 @@ import dev.pharos.server.push.ManualRuntime;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.CommitHandler;
 import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.Prober;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,7 @@ final class HealthCheckSchedulerTest {
                     new Log(),
                     (checker, ip, port, _) -> {
                         checks.add(checker.type() + " " + ip + ":" + port);
-                        return CompletableFuture.completedStage(result);
+                        return CompletableFuture.completedStage(new Prober.Outcome(result));
                     },
                     () -> leads,
                     findings);

@@ -8,6 +8,7 @@ import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.server.bootstrap.SystemRuntime;
 import dev.pharos.server.spi.AllowedNetworks;
+import dev.pharos.server.spi.Prober;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -64,6 +65,7 @@ final class SocketProberTest {
                                             host,
                                             server.getLocalPort(),
                                             TIMEOUT)
+                                    .thenApply(Prober.Outcome::result)
                                     .toCompletableFuture()
                                     .join())
                     .isEqualTo(Result.NOT_ALLOWED);
@@ -177,6 +179,10 @@ final class SocketProberTest {
     }
 
     private Result check(InstanceCluster.HealthChecker checker, Duration within) {
+        return outcome(checker, within).result();
+    }
+
+    private Prober.Outcome outcome(InstanceCluster.HealthChecker checker, Duration within) {
         return prober.probe(checker, "127.0.0.1", server.getLocalPort(), within)
                 .toCompletableFuture()
                 .join();

@@ -22,7 +22,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Assumptions;
 
 /** Earlier releases, which are built from the history of this repository. */
-enum EarlierRelease {
+public enum EarlierRelease {
     FIRST("aeb6649", "dev.pharos.server.boot.Main"),
     LAST("9a5055dd", "dev.pharos.server.bootstrap.Main");
 
@@ -35,7 +35,7 @@ enum EarlierRelease {
     }
 
     /** Compiles it against today's libraries. A clone without the whole history skips the test. */
-    ServerBuild build() throws Exception {
+    public ServerBuild build() throws Exception {
         Assumptions.assumeTrue(
                 run("git", "cat-file", "-e", commit + "^{commit}") == 0,
                 "this clone does not have the commit of that release");

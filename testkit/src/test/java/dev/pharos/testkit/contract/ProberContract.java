@@ -118,7 +118,7 @@ final class ProberContract {
             assertThat(
                             timely(
                                     () ->
-                                            prober.probe(
+                                            probe(
                                                     InstanceCluster.HealthChecker.TCP,
                                                     "127.0.0.1",
                                                     port,
@@ -126,7 +126,7 @@ final class ProberContract {
                                     DEADLINE))
                     .isEqualTo(Result.NO_RESPONSE);
         }
-        assertThat(timely(() -> prober.probe(HTTP, "not an address", 80, DEADLINE), DEADLINE))
+        assertThat(timely(() -> probe(HTTP, "not an address", 80, DEADLINE), DEADLINE))
                 .isEqualTo(Result.NO_RESPONSE);
     }
 
@@ -134,7 +134,7 @@ final class ProberContract {
     void endsAtOnceWithoutTime() throws Exception {
         ProbeTarget target = opened(ProbeTarget.silent());
         for (Duration none : List.of(Duration.ZERO, Duration.ofNanos(1))) {
-            assertThat(timely(() -> prober.probe(HTTP, "127.0.0.1", target.port(), none), none))
+            assertThat(timely(() -> probe(HTTP, "127.0.0.1", target.port(), none), none))
                     .isEqualTo(Result.NO_RESPONSE);
         }
     }
@@ -148,11 +148,16 @@ final class ProberContract {
         assertThat(timely(() -> probeOften(silent), DEADLINE)).containsExactly(Result.NO_RESPONSE);
     }
 
+    private CompletionStage<Result> probe(
+            InstanceCluster.HealthChecker checker, String ip, int port, Duration deadline) {
+        return prober.probe(checker, ip, port, deadline).thenApply(Prober.Outcome::result);
+    }
+
     /** Returns the different answers to many probes at the same time. */
     private CompletionStage<Set<Result>> probeOften(ProbeTarget target) {
         List<CompletableFuture<Result>> all = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
-            all.add(prober.probe(HTTP, "127.0.0.1", target.port(), DEADLINE).toCompletableFuture());
+            all.add(probe(HTTP, "127.0.0.1", target.port(), DEADLINE).toCompletableFuture());
         }
         return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
                 .thenApply(
@@ -163,10 +168,7 @@ final class ProberContract {
             throws Exception {
         scripted.respondWith(checker.type(), target.port(), expected);
         Duration deadline = expected == Result.NO_RESPONSE ? DEADLINE : LONG;
-        assertThat(
-                        timely(
-                                () -> prober.probe(checker, "127.0.0.1", target.port(), deadline),
-                                deadline))
+        assertThat(timely(() -> probe(checker, "127.0.0.1", target.port(), deadline), deadline))
                 .isEqualTo(expected);
     }
 

@@ -27,12 +27,12 @@ final class ScriptedProber implements Prober {
     }
 
     @Override
-    public CompletionStage<Result> probe(
+    public CompletionStage<Outcome> probe(
             InstanceCluster.HealthChecker checker, String ip, int port, Duration deadline) {
-        CompletableFuture<Result> result = new CompletableFuture<>();
+        CompletableFuture<Outcome> result = new CompletableFuture<>();
         Result answered = script.getOrDefault(checker.type() + port, Result.NO_RESPONSE);
         Duration pause = answered == Result.NO_RESPONSE ? deadline : Duration.ZERO;
-        runtime.after(pause, loop, () -> result.complete(answered));
+        runtime.after(pause, loop, () -> result.complete(new Outcome(answered)));
         return result;
     }
 }

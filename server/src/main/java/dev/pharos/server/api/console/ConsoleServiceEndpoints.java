@@ -25,45 +25,94 @@ import dev.pharos.server.api.json.InstanceJson;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.NameExpression;
 import dev.pharos.server.api.json.NamingJson;
+import dev.pharos.server.api.naming.AddressFilter;
+import dev.pharos.server.api.naming.EventJson;
 import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.service.naming.InstanceCheckService;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.ServiceCatalogService;
+import dev.pharos.server.service.naming.ServiceHistoryService;
 import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.InstanceRecords;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Services and instances for the web console: which ones clients get, and why. */
 public record ConsoleServiceEndpoints(
-        ServiceCatalogService catalog, InstanceService instances, InstanceCheckService checks)
+        ServiceCatalogService catalog,
+        InstanceService instances,
+        InstanceCheckService checks,
+        ServiceHistoryService histories)
         implements Endpoints {
     /** Limit of instances on a page, since each may be checked. */
     private static final int PAGE_MAX = 100;
-
-    private static final Comparator<Instance> BY_ADDRESS =
-            Comparator.comparing((Instance one) -> AddressOrder.key(one.ip()))
-                    .thenComparingInt(Instance::port);
 
     private static final Param<NameExpression> NAME = ignoringCase("name");
     private static final Param<NameExpression> GROUP = ignoringCase("group");
     private static final Param<Boolean> USED_ONLY =
             text("withInstances").about("only services that have instances").flag().or(false);
 
+    private static final Param<Optional<InstanceState>> STATE =
+            text("state")
+                    .about("only instances in this state, or services that have one")
+                    .oneOf(InstanceState.class)
+                    .optional();
+    private static final Param<ServiceOrder> SERVICE_ORDER =
+            text("sort")
+                    .about("by group and name if absent")
+                    .oneOf(ServiceOrder.class)
+                    .optional()
+                    .map(order -> order.orElse(ServiceOrder.GROUP));
+    private static final Param<InstanceOrder> INSTANCE_ORDER =
+            text("sort")
+                    .about("by address if absent")
+                    .oneOf(InstanceOrder.class)
+                    .optional()
+                    .map(order -> order.orElse(InstanceOrder.ADDRESS));
+    private static final Param<Boolean> DESCENDING = text("descending").flag().or(false);
+
+    private enum InstanceState {
+        CALLABLE,
+        UNHEALTHY,
+        DISABLED
+    }
+
+    private enum ServiceOrder {
+        NAME,
+        GROUP,
+        CALLABLE
+    }
+
+    private enum InstanceOrder {
+        ADDRESS,
+        WEIGHT,
+        ENABLED
+    }
+
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
                 get(USER, "Finds services, with their numbers of instances")
                         .at("/v3/console/ops/service/list")
-                        .takes(NAME, GROUP, USED_ONLY, NAMESPACE, PAGE)
+                        .takes(
+                                NAME,
+                                GROUP,
+                                USED_ONLY,
+                                STATE,
+                                SERVICE_ORDER,
+                                DESCENDING,
+                                NAMESPACE,
+                                PAGE)
                         .blocking(this::list),
                 get(USER, "Lists services that nobody can call, or with a dead persistent instance")
                         .at("/v3/console/ops/service/troubled")
@@ -72,11 +121,19 @@ public record ConsoleServiceEndpoints(
                                 r ->
                                         page(
                                                 r,
-                                                catalog.services(r.caller()),
-                                                ConsoleServiceEndpoints::isTroubled)),
+                                                matching(
+                                                        catalog.services(r.caller()),
+                                                        ConsoleServiceEndpoints::isTroubled))),
                 get(USER, "Lists the instances of a cluster with their checks and overrides")
                         .at("/v3/console/ops/instance/list")
-                        .takes(PAGE, SERVICE, CLUSTER)
+                        .takes(
+                                PAGE,
+                                SERVICE,
+                                CLUSTER,
+                                AddressFilter.OPTIONAL,
+                                STATE,
+                                INSTANCE_ORDER,
+                                DESCENDING)
                         .blocking(this::listInstances),
                 delete(USER, "Deregisters a persistent instance")
                         .at("/v3/console/ops/instance")
@@ -103,13 +160,48 @@ public record ConsoleServiceEndpoints(
     }
 
     private HttpResponse list(Request request) {
-        return page(
-                request,
-                catalog.services(request.caller(), request.get(NAMESPACE)),
-                view ->
-                        request.get(NAME).test(view.name().name())
-                                && request.get(GROUP).test(view.name().group())
-                                && !(request.get(USED_ONLY) && view.instances().isEmpty()));
+        List<ServiceView> found =
+                matching(
+                        catalog.services(request.caller(), request.get(NAMESPACE)),
+                        view ->
+                                request.get(NAME).test(view.name().name())
+                                        && request.get(GROUP).test(view.name().group())
+                                        && !(request.get(USED_ONLY) && view.instances().isEmpty())
+                                        && (request.get(STATE).isEmpty()
+                                                || view.instances().stream()
+                                                        .anyMatch(one -> hasState(request, one))));
+        List<ServiceView> sorted =
+                switch (request.get(SERVICE_ORDER)) {
+                    case GROUP -> found;
+                    case NAME -> sorted(found, view -> view.name().name().toLowerCase(Locale.ROOT));
+                    case CALLABLE -> sorted(found, ConsoleServiceEndpoints::callableCount);
+                };
+        return page(request, request.get(DESCENDING) ? sorted.reversed() : sorted);
+    }
+
+    /** Computes each key once, and keeps the order of items with equal keys. */
+    private static <T, K extends Comparable<K>> List<T> sorted(List<T> items, Function<T, K> key) {
+        return items.stream()
+                .map(item -> Map.entry(key.apply(item), item))
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    private static boolean hasState(Request request, Instance instance) {
+        return request.get(STATE)
+                .map(
+                        state ->
+                                switch (state) {
+                                    case CALLABLE -> isCallable(instance);
+                                    case UNHEALTHY -> !instance.healthy();
+                                    case DISABLED -> !instance.enabled();
+                                })
+                .orElse(true);
+    }
+
+    private static long callableCount(ServiceView view) {
+        return view.instances().stream().filter(ConsoleServiceEndpoints::isCallable).count();
     }
 
     private static boolean isTroubled(ServiceView view) {
@@ -119,11 +211,12 @@ public record ConsoleServiceEndpoints(
                         .anyMatch(one -> !one.ephemeral() && one.enabled() && !one.healthy());
     }
 
-    private static HttpResponse page(
-            Request request,
-            Collection<EncodedValue<ServiceView>> all,
-            Predicate<ServiceView> filter) {
-        List<ServiceView> found = all.stream().map(EncodedValue::value).filter(filter).toList();
+    private static List<ServiceView> matching(
+            Collection<EncodedValue<ServiceView>> all, Predicate<ServiceView> filter) {
+        return all.stream().map(EncodedValue::value).filter(filter).toList();
+    }
+
+    private static HttpResponse page(Request request, List<ServiceView> found) {
         return Results.page(
                 Page.of(found, request.get(PAGE)), ConsoleServiceEndpoints::writeService);
     }
@@ -140,9 +233,7 @@ public record ConsoleServiceEndpoints(
                 .text("serviceName", view.name().name())
                 .number("clusterCount", all.stream().map(Instance::cluster).distinct().count())
                 .number("instanceCount", all.size())
-                .number(
-                        "callableCount",
-                        all.stream().filter(ConsoleServiceEndpoints::isCallable).count())
+                .number("callableCount", callableCount(view))
                 .number("disabledCount", all.stream().filter(one -> !one.enabled()).count())
                 .number("unhealthyCount", all.stream().filter(one -> !one.healthy()).count())
                 .flag("isProtected", InstanceFilter.ALL.of(view).isProtected());
@@ -156,13 +247,11 @@ public record ConsoleServiceEndpoints(
         }
         ServiceView view = catalog.get(request.caller(), request.get(SERVICE));
         InstanceCluster cluster = NamingJson.cluster(view, request.get(CLUSTER));
-        Page<Instance> page =
-                Page.of(
-                        view.instances().stream()
-                                .filter(one -> one.cluster().equals(cluster.name()))
-                                .sorted(BY_ADDRESS)
-                                .toList(),
-                        wanted);
+        Page<Instance> page = Page.of(instances(request, view, cluster), wanted);
+        var contacts =
+                histories
+                        .contacts(request.caller(), view.name(), page.items())
+                        .toCompletableFuture();
         // All checks run side by side before the first one is awaited.
         Map<Instance, CompletionStage<InstanceCheckService.Check>> checked = new HashMap<>();
         page.items().forEach(one -> checked.put(one, checks.check(view.name(), cluster, one)));
@@ -172,15 +261,57 @@ public record ConsoleServiceEndpoints(
                 (json, one) -> {
                     InstanceJson.membersWithoutId(json, view.name(), one);
                     writeCheck(json, requireNonNull(checked.get(one)).toCompletableFuture().join());
+                    Optional.ofNullable(contacts.join().get(one.address()))
+                            .ifPresent(contact -> writeContact(json, contact));
                     Optional.ofNullable(overrides.get(one.address()))
                             .ifPresent(override -> writeOverride(json, override));
                 };
         return Results.object(
                 json ->
                         Results.pageMembers(
-                                json.object("service", one -> writeService(one, view)),
+                                json.object("service", one -> writeService(one, view))
+                                        .flag("hasEphemeral", has(view, cluster, true))
+                                        .flag("hasPersistent", has(view, cluster, false)),
                                 page,
                                 item));
+    }
+
+    private static List<Instance> instances(
+            Request request, ServiceView view, InstanceCluster cluster) {
+        List<Instance> found =
+                view.instances().stream()
+                        .filter(
+                                one ->
+                                        one.cluster().equals(cluster.name())
+                                                && hasState(request, one))
+                        .filter(one -> request.get(AddressFilter.OPTIONAL).test(one.address()))
+                        .toList();
+        List<Instance> byAddress =
+                sorted(sorted(found, Instance::port), one -> AddressOrder.key(one.ip()));
+        List<Instance> sorted =
+                switch (request.get(INSTANCE_ORDER)) {
+                    case ADDRESS -> byAddress;
+                    case WEIGHT -> sorted(byAddress, Instance::weight);
+                    case ENABLED -> sorted(byAddress, Instance::enabled);
+                };
+        return request.get(DESCENDING) ? sorted.reversed() : sorted;
+    }
+
+    private static boolean has(ServiceView view, InstanceCluster cluster, boolean ephemeral) {
+        return view.instances().stream()
+                .anyMatch(
+                        one ->
+                                one.ephemeral() == ephemeral
+                                        && one.cluster().equals(cluster.name()));
+    }
+
+    private static void writeContact(JsonWriter json, InstanceRecords.Contact contact) {
+        json.object(
+                contact.check().isPresent() ? "lastCheck" : "lastHeartbeat",
+                members -> {
+                    contact.atMillis().ifPresent(at -> members.number("time", at.longValue()));
+                    contact.check().ifPresent(outcome -> EventJson.writeCheck(members, outcome));
+                });
     }
 
     private static void writeCheck(JsonWriter json, InstanceCheckService.Check check) {

@@ -10,8 +10,11 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -146,6 +149,16 @@ public final class Field<T> {
     /** Names the values that have a meaning; others are not refused. */
     public Field<T> known(String... known) {
         return typed(type, known);
+    }
+
+    /** Reads the name of a constant, in any case. */
+    public <E extends Enum<E>> Field<E> oneOf(Class<E> constants) {
+        Map<String, E> known = new LinkedHashMap<>();
+        EnumSet.allOf(constants).forEach(one -> known.put(one.name(), one));
+        return this.<E>parsed(
+                        "one of " + String.join(", ", known.keySet()),
+                        (_, text) -> known.get(text.toUpperCase(Locale.ROOT)))
+                .known(known.keySet().toArray(String[]::new));
     }
 
     private Field<T> typed(String name, String... known) {

@@ -73,8 +73,8 @@ public final class InstanceCheckService {
         int port = cluster.useInstancePort() ? instance.port() : cluster.checkPort();
         return prober.probe(cluster.checker(), instance.ip(), port, DEADLINE)
                 .thenApply(
-                        result ->
-                                switch (result) {
+                        outcome ->
+                                switch (outcome.result()) {
                                     case ALIVE -> Status.ALIVE;
                                     case NO_RESPONSE -> Status.NO_RESPONSE;
                                     case REFUSED -> Status.REFUSED;

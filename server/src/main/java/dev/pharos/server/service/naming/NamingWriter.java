@@ -19,6 +19,7 @@ import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.EphemeralCommandLog;
 import dev.pharos.server.state.NamingStateMachine;
+import dev.pharos.server.state.PendingRequests;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
@@ -45,6 +46,7 @@ public final class NamingWriter {
     private final CommandWriter commands;
     private final ReplacedMemory replaced;
     private final ClientMemoryShares shares;
+    private final PendingRequests requests;
     private final DecisionLog decisions = new DecisionLog("naming");
 
     /**
@@ -88,6 +90,7 @@ public final class NamingWriter {
         this.commands = new CommandWriter(durable, access, decisions);
         this.ephemeral = ephemeral;
         this.durable = durable;
+        this.requests = stateMachine.requests();
         this.gauge =
                 memory.addGauge(
                         new MemoryGauge.Kind("registry", "services and instances", limits.key()),
@@ -108,21 +111,25 @@ public final class NamingWriter {
     /** As {@link #append(EphemeralCommand)}, and logs the caller with the outcome. */
     CompletionStage<Void> append(Caller caller, EphemeralCommand command) {
         CompletionStage<Void> done =
-                command instanceof Register register && !register.instances().isEmpty()
-                        ? register(caller, register)
-                        : append(command);
+                requests.during(
+                        caller,
+                        command,
+                        () ->
+                                command instanceof Register register
+                                                && !register.instances().isEmpty()
+                                        ? register(caller, register)
+                                        : append(command));
         return decisions.logOutcome(caller, command::line, done);
     }
 
     /** As {@link #append(PersistentCommand)}, with the right, log line and audit of the command. */
     public CompletionStage<Void> append(Caller caller, PersistentCommand command) {
-        return commands.append(
-                caller,
-                command,
+        Supplier<CompletionStage<Void>> appending =
                 () ->
                         command instanceof Persist persist
                                 ? persist(caller, persist)
-                                : append(command));
+                                : append(command);
+        return commands.append(caller, command, () -> requests.during(caller, command, appending));
     }
 
     /** Appends a command that adds no data. Fails: as the log and the command's outcome. */

@@ -111,10 +111,11 @@ public final class ServiceCatalogService {
                 appendIfExists(caller, service, new UpdateCluster(service, cluster));
         return hasHealthCheck(cluster) || !hadHealthCheck
                 ? updated
-                : updated.thenCompose(_ -> markAllHealthy(service, cluster.name()));
+                : updated.thenCompose(_ -> markAllHealthy(caller, service, cluster.name()));
     }
 
-    private CompletionStage<Void> markAllHealthy(ServiceName service, String cluster) {
+    private CompletionStage<Void> markAllHealthy(
+            Caller caller, ServiceName service, String cluster) {
         CompletionStage<Void> done = CompletableFuture.completedStage(null);
         List<Instance> known =
                 stateMachine
@@ -126,7 +127,7 @@ public final class ServiceCatalogService {
                     && !instance.ephemeral()
                     && !instance.healthy()) {
                 CompletionStage<Void> one =
-                        writer.append(new MarkHealth(service, instance.address(), true));
+                        writer.append(caller, new MarkHealth(service, instance.address(), true));
                 done = done.thenCombine(one, (_, _) -> null);
             }
         }

@@ -27,7 +27,7 @@ final class AccessTest {
                     + "&Listening-Configs=d%02G%02x%02dev%01&beat=%7B%22serviceName%22%3A%22G@@s"
                     + "%22%2C%22ip%22%3A%2210.0.0.1%22%2C%22port%22%3A80%7D&policy=SKIP"
                     + "&connectionId=c&count=1&clientId=c&targetNamespaceId=dev&srcUser=u"
-                    + "&mcpName=m"
+                    + "&mcpName=m&address=10.0.0.1"
                     + "&serverSpecification=%7B%22name%22%3A%22m%22%2C%22version%22%3A1%7D";
 
     /** Lists of names, settings that clients obey, and calls that select nothing. */
@@ -48,6 +48,7 @@ final class AccessTest {
                     "GET /v2/console/namespace",
                     "GET /v3/admin/ns/service/selector/types",
                     "GET /v3/admin/ns/health/checkers",
+                    "GET /v3/admin/ns/instance/search",
                     "GET /v3/admin/cs/config/export",
                     "POST /v3/admin/cs/config/import",
                     "POST /v3/admin/cs/config/clone",
@@ -58,6 +59,7 @@ final class AccessTest {
                     "GET /v3/console/core/namespace",
                     "GET /v3/console/core/namespace/exist",
                     "GET /v3/console/ns/service/selector/types",
+                    "GET /v3/console/ns/instance/search",
                     "GET /v3/console/ops/events",
                     "GET /v3/console/ops/overview",
                     "GET /v3/console/ops/cluster",
@@ -113,6 +115,27 @@ final class AccessTest {
         assertThat(open)
                 .as(() -> String.join("\n", messages))
                 .containsExactlyInAnyOrderElementsOf(FOR_EVERY_USER);
+    }
+
+    @Test
+    void findsAnAddressOnlyInServicesThatTheUserMayRead() throws Exception {
+        String admin = node.admin();
+        for (String namespace : List.of("open", "closed")) {
+            node.ask(
+                    "POST",
+                    "/v1/ns/instance",
+                    "serviceName=s&ip=127.0.0.1&port=80&namespaceId=" + namespace,
+                    "accessToken",
+                    admin);
+        }
+        String search = "/v3/admin/ns/instance/search?address=127.0.0.1:80";
+        String user = node.user(admin, "ann", "open:*:*", "r");
+
+        assertThat(node.ask("GET", search, "", "accessToken", admin).body())
+                .contains("open", "closed");
+        assertThat(node.ask("GET", search, "", "accessToken", user).body())
+                .contains("open")
+                .doesNotContain("closed");
     }
 
     private List<Operation> guarded() {

@@ -1,0 +1,118 @@
+package dev.pharos.server.api.naming;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.service.naming.ServiceHistoryService;
+import dev.pharos.server.spi.EventReason;
+import dev.pharos.server.spi.InstanceEvent;
+import dev.pharos.server.spi.Prober;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Writes events of instances. A reason has a type and arguments for programs, and the same in
+ * English as {@code message}.
+ *
+ * @param nodeNames returns the address of a node
+ */
+public record EventJson(Function<NodeId, String> nodeNames) {
+    void write(JsonWriter json, ServiceHistoryService.Entry entry) {
+        InstanceEvent event = entry.event();
+        json.number("time", event.atMillis())
+                .text("event", event.kind().name())
+                .text("ip", event.address().ip())
+                .number("port", event.address().port())
+                .text("clusterName", event.address().cluster())
+                .text("node", entry.node())
+                .object("reason", reason -> reason.text("message", writeReason(reason, event)));
+    }
+
+    /** Writes type and arguments, and returns the message. */
+    private String writeReason(JsonWriter json, InstanceEvent event) {
+        return switch (event.reason()) {
+            case EventReason.Requested(var caller, var connection) -> {
+                json.text("type", "REQUEST")
+                        .text("user", caller.user())
+                        .text("ip", caller.ip())
+                        .text("agent", caller.agent())
+                        .text("app", caller.app())
+                        .text("connection", connection);
+                yield "request"
+                        + part(" by ", caller.user())
+                        + " from "
+                        + caller.ip()
+                        + part(", application ", caller.app())
+                        + part(", client ", caller.agent())
+                        + part(", connection ", connection);
+            }
+            case EventReason.NoHeartbeat(var silentMillis) -> {
+                long since = event.atMillis() - silentMillis;
+                json.text("type", "NO_HEARTBEAT").number("since", since);
+                yield "no heartbeat since "
+                        + Instant.ofEpochMilli(since).truncatedTo(ChronoUnit.SECONDS);
+            }
+            case EventReason.ConnectionEnded(var connection) -> {
+                json.text("type", "CONNECTION_ENDED").text("connection", connection);
+                yield "its connection " + connection + " ended";
+            }
+            case EventReason.NodeOutOfReach(var nodes) -> {
+                List<String> names = nodes.stream().map(nodeNames).toList();
+                json.text("type", "NODE_OUT_OF_REACH").texts("nodes", names);
+                yield "the node of its client is out of reach"
+                        + part(": ", String.join(" or ", names));
+            }
+            case EventReason.Checked(var outcome) -> {
+                writeCheck(json.text("type", "CHECK"), outcome);
+                yield "health check: " + message(outcome);
+            }
+            case EventReason.Replicated(var from, var isLate) -> {
+                String node = nodeNames.apply(from);
+                json.text("type", isLate ? "CAUGHT_UP" : "REPLICATED").text("node", node);
+                yield isLate
+                        ? "learnt from node " + node + "; it may have happened earlier"
+                        : "reported by node " + node + "; the reason is not known";
+            }
+            case EventReason.Plain plain -> {
+                json.text("type", plain.name());
+                yield message(plain);
+            }
+        };
+    }
+
+    /** Writes the members of the result of a health check. */
+    public static void writeCheck(JsonWriter json, Prober.Outcome outcome) {
+        json.text("result", outcome.result().name());
+        if (outcome.httpStatus() != 0) {
+            json.number("httpStatus", outcome.httpStatus());
+        }
+    }
+
+    private static String message(Prober.Outcome outcome) {
+        if (outcome.httpStatus() != 0) {
+            return "HTTP status " + outcome.httpStatus();
+        }
+        return switch (outcome.result()) {
+            case ALIVE -> "passed";
+            case NO_RESPONSE -> "no valid answer in time";
+            case REFUSED -> "connection refused";
+            case NOT_ALLOWED -> "outside the allowed networks";
+        };
+    }
+
+    private static String message(EventReason.Plain reason) {
+        return switch (reason) {
+            case HEARTBEAT -> "heartbeats arrive again";
+            case CLIENT_NOT_BACK -> "its client did not come back after its connection ended";
+            case NODE_IN_REACH -> "the node of its client is in reach again";
+            case EARLIER_OVERRIDE -> "an earlier override of this address applies";
+            case REQUEST_ELSEWHERE -> "request; the caller is not known";
+            case CHECK_ELSEWHERE -> "health check; its result is not known";
+        };
+    }
+
+    private static String part(String label, String value) {
+        return value.isEmpty() ? "" : label + value;
+    }
+}

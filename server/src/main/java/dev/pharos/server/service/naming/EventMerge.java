@@ -1,0 +1,126 @@
+package dev.pharos.server.service.naming;
+
+import dev.pharos.core.naming.Instance;
+import dev.pharos.server.service.naming.ServiceHistoryService.Entry;
+import dev.pharos.server.spi.EventReason;
+import dev.pharos.server.spi.EventReason.Plain;
+import dev.pharos.server.spi.InstanceEvent;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+
+/**
+ * Joins the events that several nodes have seen. Most changes are seen by all of them, but their
+ * reason is known at one. Events have no ids, so those of one address are matched by their kind,
+ * their order at each node, and their time.
+ */
+final class EventMerge {
+    /** Time within which all nodes in reach see a change, even busy ones. */
+    private static final long SPREAD_MILLIS = 5_000;
+
+    private static final int FIRST_HAND = 2;
+
+    /** One change, with the best account of it so far. */
+    private static final class Change {
+        private final long atMillis;
+        private Entry best;
+
+        Change(Entry first) {
+            this.atMillis = first.event().atMillis();
+            this.best = first;
+        }
+
+        boolean mayBe(InstanceEvent other) {
+            InstanceEvent known = best.event();
+            if (known.kind() != other.kind()) {
+                return false;
+            }
+            // Two nodes may come to the same verdict, but two requests are two events.
+            return rank(known) < FIRST_HAND
+                    || rank(other) < FIRST_HAND
+                    || (known.reason().equals(other.reason())
+                            && !(other.reason() instanceof EventReason.Requested));
+        }
+
+        /** Has the earliest time, which keeps the order; the silence keeps its start. */
+        Entry merged() {
+            InstanceEvent event = best.event();
+            EventReason reason =
+                    event.reason() instanceof EventReason.NoHeartbeat(var silent)
+                            ? new EventReason.NoHeartbeat(silent - (event.atMillis() - atMillis))
+                            : event.reason();
+            return new Entry(
+                    new InstanceEvent(atMillis, event.address(), event.kind(), reason),
+                    best.node());
+        }
+    }
+
+    /** Changes of one address, and for each node the first that it may not have seen yet. */
+    private record Timeline(List<Change> changes, Map<String, Integer> positions) {
+        /** Returns the change if it is a new one. */
+        Optional<Change> add(Entry seen) {
+            InstanceEvent event = seen.event();
+            int from = positions.getOrDefault(seen.node(), 0);
+            // A node that was away hears of changes late, but never causes one late.
+            OptionalInt same = find(from, event, SPREAD_MILLIS);
+            if (same.isEmpty() && rank(event) < FIRST_HAND) {
+                same = find(from, event, Long.MAX_VALUE);
+            }
+            positions.put(seen.node(), same.orElse(changes.size()) + 1);
+            if (same.isEmpty()) {
+                changes.add(new Change(seen));
+                return Optional.of(changes.getLast());
+            }
+            Change change = changes.get(same.getAsInt());
+            if (rank(event) > rank(change.best.event())) {
+                change.best = seen;
+            }
+            return Optional.empty();
+        }
+
+        private OptionalInt find(int from, InstanceEvent event, long withinMillis) {
+            return IntStream.range(from, changes.size())
+                    .filter(
+                            i ->
+                                    event.atMillis() - changes.get(i).atMillis <= withinMillis
+                                            && changes.get(i).mayBe(event))
+                    .findFirst();
+        }
+    }
+
+    private EventMerge() {}
+
+    /** Returns each change once, oldest first. The events of each node are in their order. */
+    static List<Entry> of(List<Entry> all) {
+        Map<Instance.Address, Timeline> timelines = new HashMap<>();
+        List<Change> changes = new ArrayList<>();
+        for (Entry seen :
+                all.stream()
+                        .sorted(Comparator.comparingLong(one -> one.event().atMillis()))
+                        .toList()) {
+            timelines
+                    .computeIfAbsent(
+                            seen.event().address(),
+                            _ -> new Timeline(new ArrayList<>(), new HashMap<>()))
+                    .add(seen)
+                    .ifPresent(changes::add);
+        }
+        return changes.stream().map(Change::merged).toList();
+    }
+
+    /** Returns how much the node knew about the reason. */
+    private static int rank(InstanceEvent event) {
+        EventReason reason = event.reason();
+        if (reason instanceof EventReason.Replicated(_, var isLate)) {
+            return isLate ? -1 : 0;
+        }
+        return reason == Plain.REQUEST_ELSEWHERE || reason == Plain.CHECK_ELSEWHERE
+                ? 1
+                : FIRST_HAND;
+    }
+}

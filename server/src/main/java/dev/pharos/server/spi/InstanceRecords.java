@@ -1,0 +1,30 @@
+package dev.pharos.server.spi;
+
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.Instance;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * What one node has seen of the instances of services. All times are by the wall clock of the
+ * calling node.
+ *
+ * <p>Fails: every stage, if the node does not answer. Thread: any; never blocks.
+ */
+public interface InstanceRecords {
+    /**
+     * Last heartbeat or health check of an instance.
+     *
+     * @param atMillis absent if it sends heartbeats, but none has reached this node
+     * @param check absent for a heartbeat
+     */
+    record Contact(
+            Instance.Address address, Optional<Long> atMillis, Optional<Prober.Outcome> check) {}
+
+    /** Returns the latest events of a service, oldest first; also if the service is gone. */
+    CompletionStage<List<InstanceEvent>> events(ServiceName service);
+
+    /** Returns the contacts of those instances that send heartbeats, or that this node checks. */
+    CompletionStage<List<Contact>> contacts(ServiceName service, List<Instance.Address> addresses);
+}

@@ -1,0 +1,78 @@
+package dev.pharos.server.state;
+
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.server.spi.EventReason;
+import dev.pharos.server.spi.InstanceEvent;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+
+/**
+ * Latest events of services, in memory. They stay when their service is gone, until the space is
+ * needed.
+ *
+ * <p>Limit: {@value #SERVICE_MAX} events for each service, and some bytes in all; beyond those, the
+ * services that have been quiet for longest lose their events. Thread: one at a time.
+ */
+final class EventLog {
+    static final int SERVICE_MAX = 500;
+
+    /** Memory of an event, or of a list, without its texts. */
+    private static final long OBJECTS_BYTES = 400;
+
+    private final long bytesMax;
+
+    /** In the order of their latest events. */
+    private final SequencedMap<ServiceName, Deque<InstanceEvent>> services = new LinkedHashMap<>();
+
+    private long bytes;
+
+    EventLog(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    void add(ServiceName service, InstanceEvent event) {
+        Deque<InstanceEvent> events = services.get(service);
+        if (events == null) {
+            events = new ArrayDeque<>(1);
+            bytes += bytes(service);
+        }
+        services.putLast(service, events);
+        events.addLast(event);
+        bytes += bytes(event);
+        if (events.size() > SERVICE_MAX) {
+            bytes -= bytes(events.removeFirst());
+        }
+        while (bytes > bytesMax) {
+            removeOldest();
+        }
+    }
+
+    private void removeOldest() {
+        var quietest = services.firstEntry();
+        bytes -= bytes(quietest.getValue().removeFirst());
+        if (quietest.getValue().isEmpty()) {
+            bytes -= bytes(services.pollFirstEntry().getKey());
+        }
+    }
+
+    /** Returns the events of a service, oldest first. */
+    List<InstanceEvent> of(ServiceName service) {
+        Deque<InstanceEvent> events = services.get(service);
+        return events == null ? List.of() : List.copyOf(events);
+    }
+
+    private static long bytes(ServiceName service) {
+        return OBJECTS_BYTES + service.group().length() + service.name().length();
+    }
+
+    private static long bytes(InstanceEvent event) {
+        int texts = event.address().ip().length() + event.address().cluster().length();
+        if (event.reason() instanceof EventReason.Requested(var caller, _)) {
+            texts += caller.agent().length() + caller.app().length() + caller.user().length();
+        }
+        return OBJECTS_BYTES + texts;
+    }
+}

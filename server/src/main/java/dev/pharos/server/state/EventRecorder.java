@@ -1,0 +1,251 @@
+package dev.pharos.server.state;
+
+import dev.pharos.core.model.ClientId;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.EphemeralCommand;
+import dev.pharos.core.naming.HealthCheckState;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.InstanceCluster;
+import dev.pharos.core.naming.InstanceList;
+import dev.pharos.core.naming.NamingState;
+import dev.pharos.core.naming.PersistentCommand;
+import dev.pharos.core.naming.ServiceView;
+import dev.pharos.server.spi.EventReason;
+import dev.pharos.server.spi.EventReason.Plain;
+import dev.pharos.server.spi.InstanceEvent;
+import dev.pharos.server.spi.InstanceEvent.Kind;
+import dev.pharos.server.spi.InstanceRecords;
+import dev.pharos.server.spi.LastChecks;
+import dev.pharos.server.spi.NodeRuntime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Turns the difference between two views of a service into events with their reasons, and into log
+ * lines. The cost depends on the difference, not on the size of the service.
+ *
+ * <p>Thread: the writer of the state machine.
+ */
+final class EventRecorder {
+    private static final Logger LOG = LoggerFactory.getLogger(NamingStateMachine.class);
+
+    /** Events may take this part of the heap. */
+    private static final int HEAP_DIVISOR = 64;
+
+    private final NodeRuntime runtime;
+    private final NamingState state;
+    private final PendingRequests requests;
+    private final LastChecks checks;
+
+    /** Its times are those of the monotonic clock. */
+    private final EventLog log = new EventLog(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
+
+    /** {@code lastHeard}: when the addresses that the change has removed were last heard. */
+    record Change(
+            ChangeSource source,
+            ServiceView before,
+            ServiceView now,
+            Map<ClientId, Long> lastHeard) {}
+
+    EventRecorder(
+            NodeRuntime runtime, NamingState state, PendingRequests requests, LastChecks checks) {
+        this.runtime = runtime;
+        this.state = state;
+        this.requests = requests;
+        this.checks = checks;
+    }
+
+    List<InstanceEvent> events(ServiceName service) {
+        long offset = wallOffsetMillis();
+        return log.of(service).stream().map(event -> event.at(event.atMillis() + offset)).toList();
+    }
+
+    List<InstanceRecords.Contact> contacts(ServiceName service, List<Instance.Address> addresses) {
+        long offset = wallOffsetMillis();
+        List<InstanceRecords.Contact> all = new ArrayList<>();
+        for (Instance.Address address : addresses) {
+            checks.find(service, address)
+                    .ifPresent(
+                            check ->
+                                    all.add(
+                                            new InstanceRecords.Contact(
+                                                    address,
+                                                    Optional.of(check.steadyMillis() + offset),
+                                                    Optional.of(check.outcome()))));
+            state.findHeartbeats(service, client(address))
+                    .ifPresent(
+                            heartbeats ->
+                                    all.add(
+                                            new InstanceRecords.Contact(
+                                                    address,
+                                                    heartbeats
+                                                            .receivedMillis()
+                                                            .map(at -> at + offset),
+                                                    Optional.empty())));
+        }
+        return all;
+    }
+
+    private long wallOffsetMillis() {
+        return runtime.millis() - runtime.steadyMillis();
+    }
+
+    void record(Change change) {
+        InstanceList.Difference difference =
+                change.before().instances().differenceTo(change.now().instances());
+        difference
+                .before()
+                .forEach(
+                        (address, was) -> {
+                            if (!difference.after().containsKey(address)) {
+                                record(change, Kind.REMOVED, was);
+                            }
+                        });
+        difference
+                .after()
+                .forEach(
+                        (address, is) -> {
+                            Instance was = difference.before().get(address);
+                            if (was == null) {
+                                recordRegistration(change, is);
+                                return;
+                            }
+                            if (was.healthy() != is.healthy()) {
+                                record(change, is.healthy() ? Kind.HEALTHY : Kind.UNHEALTHY, is);
+                            }
+                            if (was.enabled() != is.enabled()) {
+                                record(change, is.enabled() ? Kind.ENABLED : Kind.DISABLED, is);
+                            }
+                        });
+    }
+
+    /** An instance that gets no calls from its start has a second event, which says so. */
+    private void recordRegistration(Change change, Instance instance) {
+        EventReason reason = record(change, Kind.REGISTERED, instance);
+        if (!instance.healthy()) {
+            add(change, Kind.UNHEALTHY, instance, reason);
+        }
+        if (!instance.enabled()) {
+            boolean isOverridden =
+                    state.isDisabledByOverride(change.now().name(), instance.address());
+            add(change, Kind.DISABLED, instance, isOverridden ? Plain.EARLIER_OVERRIDE : reason);
+        }
+    }
+
+    private EventReason record(Change change, Kind kind, Instance instance) {
+        EventReason reason = reason(change, kind, instance);
+        add(change, kind, instance, reason);
+        logReason(change.source()).ifPresent(words -> log(kind, instance, words, change.now()));
+        return reason;
+    }
+
+    private void add(Change change, Kind kind, Instance instance, EventReason reason) {
+        log.add(
+                change.now().name(),
+                new InstanceEvent(runtime.steadyMillis(), instance.address(), kind, reason));
+    }
+
+    private EventReason reason(Change change, Kind kind, Instance instance) {
+        return switch (change.source()) {
+            case ChangeSource.Applied(var command) -> reason(command, change, instance);
+            case ChangeSource.Committed(var command) ->
+                    requests.find(command).orElseGet(() -> reason(command, change.now()));
+            case ChangeSource.Replicated(var from, var isWholeState) ->
+                    requests.findForwarded(change.now().name(), instance, kind == Kind.REMOVED)
+                            .orElseGet(() -> new EventReason.Replicated(from, isWholeState));
+            case ChangeSource.Answered(var from) ->
+                    requests.findForwarded(change.now().name(), instance, kind == Kind.REMOVED)
+                            .orElseGet(() -> new EventReason.Replicated(from, false));
+            case ChangeSource.Liveness(_, var gone) ->
+                    kind == Kind.REGISTERED
+                            ? Plain.NODE_IN_REACH
+                            : new EventReason.NodeOutOfReach(gone);
+            case ChangeSource.Past _ ->
+                    throw new IllegalArgumentException("the past has no events");
+        };
+    }
+
+    private EventReason reason(EphemeralCommand command, Change change, Instance instance) {
+        return switch (command) {
+            case EphemeralCommand.Register _, EphemeralCommand.Deregister _ ->
+                    requests.find(command).orElse(Plain.REQUEST_ELSEWHERE);
+            case EphemeralCommand.Renew _ -> Plain.HEARTBEAT;
+            case EphemeralCommand.Disconnect gone ->
+                    new EventReason.ConnectionEnded(gone.client().value());
+            case EphemeralCommand.Sweep sweep -> {
+                ClientId client = client(instance.address());
+                yield Optional.ofNullable(change.lastHeard().get(client))
+                        .or(
+                                () ->
+                                        state.findHeartbeats(change.now().name(), client)
+                                                .map(NamingState.Heartbeats::silentSinceMillis))
+                        .<EventReason>map(
+                                since -> new EventReason.NoHeartbeat(sweep.atMillis() - since))
+                        .orElse(Plain.CLIENT_NOT_BACK);
+            }
+        };
+    }
+
+    /** Returns the reason of a command that no request to this node has caused. */
+    private EventReason reason(PersistentCommand command, ServiceView service) {
+        if (!(command instanceof PersistentCommand.MarkHealth mark)
+                || !isChecked(service, mark.target())) {
+            return Plain.REQUEST_ELSEWHERE;
+        }
+        return checks.find(mark.service(), mark.target())
+                .map(LastChecks.Check::outcome)
+                .filter(
+                        outcome ->
+                                (outcome.result() == HealthCheckState.Result.ALIVE)
+                                        == mark.healthy())
+                .<EventReason>map(EventReason.Checked::new)
+                .orElse(Plain.CHECK_ELSEWHERE);
+    }
+
+    private static boolean isChecked(ServiceView service, Instance.Address address) {
+        InstanceCluster cluster = service.definitionOrDefault().clusters().get(address.cluster());
+        return cluster == null
+                || !cluster.checker().type().equals(InstanceCluster.HealthChecker.NONE.type());
+    }
+
+    private static ClientId client(Instance.Address address) {
+        return ClientId.address(address.ip(), address.port(), true);
+    }
+
+    /** Returns nothing for a request, which the service that has received it logs. */
+    private static Optional<String> logReason(ChangeSource source) {
+        return switch (source) {
+            case ChangeSource.Applied(EphemeralCommand.Sweep _) -> Optional.of("silent");
+            case ChangeSource.Applied(EphemeralCommand.Disconnect gone) ->
+                    Optional.of("connection ended: " + gone.client());
+            case ChangeSource.Applied(EphemeralCommand.Renew renew) ->
+                    Optional.of("beats again: " + renew.client());
+            case ChangeSource.Replicated(var from, _) -> Optional.of("told by node " + from);
+            case ChangeSource.Liveness(var living, _) -> Optional.of("nodes in reach: " + living);
+            case ChangeSource.Applied _,
+                    ChangeSource.Committed _,
+                    ChangeSource.Answered _,
+                    ChangeSource.Past _ ->
+                    Optional.empty();
+        };
+    }
+
+    private static void log(Kind kind, Instance instance, String reason, ServiceView now) {
+        if (kind != Kind.ENABLED && kind != Kind.DISABLED) {
+            LOG.info(
+                    "{} service={} instance={}:{} reason=\"{}\" instances={} healthy={}",
+                    kind == Kind.REGISTERED ? "added" : kind.name().toLowerCase(Locale.ROOT),
+                    now.name(),
+                    instance.ip(),
+                    instance.port(),
+                    reason,
+                    now.instances().size(),
+                    now.instances().healthy());
+        }
+    }
+}

@@ -1,0 +1,321 @@
+package dev.pharos.server.api.naming;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.core.access.AccessView;
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
+import dev.pharos.core.model.ClientId;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.EphemeralCommand;
+import dev.pharos.core.naming.HealthCheckState;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.NamingValidator;
+import dev.pharos.core.naming.PersistentCommand;
+import dev.pharos.core.naming.ServiceDefinition;
+import dev.pharos.core.replication.LiveNodes;
+import dev.pharos.core.replication.NodeIncarnation;
+import dev.pharos.core.replication.RendezvousHash;
+import dev.pharos.server.api.endpoint.EndpointCalls;
+import dev.pharos.server.api.http.HttpCall;
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.node.ScriptedView;
+import dev.pharos.server.bootstrap.ComponentSettings;
+import dev.pharos.server.cluster.InMemoryCommandLog;
+import dev.pharos.server.cluster.PeerInstanceRecords;
+import dev.pharos.server.cluster.raft.InProcessLinks;
+import dev.pharos.server.diagnosis.FindingRegistry;
+import dev.pharos.server.metrics.PushMeter;
+import dev.pharos.server.push.ManualRuntime;
+import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.memory.MemoryMonitor;
+import dev.pharos.server.service.naming.InstanceService;
+import dev.pharos.server.service.naming.NamingWriter;
+import dev.pharos.server.service.naming.ServiceCatalogService;
+import dev.pharos.server.service.naming.ServiceHistoryService;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.CommitHandler;
+import dev.pharos.server.spi.InstanceRecords;
+import dev.pharos.server.spi.LastChecks;
+import dev.pharos.server.spi.Prober;
+import dev.pharos.server.spi.StateMemoryLimits;
+import dev.pharos.server.state.NamingStateMachine;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Three nodes in virtual time, each with another wall clock; the first one is asked. */
+final class ServiceHistoryTest {
+    private static final ServiceName ORDERS =
+            new ServiceName(Namespace.PUBLIC, "DEFAULT_GROUP", "orders");
+    private static final Caller OPERATOR =
+            new Caller("127.0.0.9", "curl/8", "shop", Caller.OPERATOR);
+    private static final Caller SCRIPT = new Caller("127.0.0.8", "", "", "");
+    private static final String BY_OPERATOR =
+            "request by (operator) from 127.0.0.9, application shop, client curl/8";
+    private static final String BY_SCRIPT = "request from 127.0.0.8";
+    private static final Instance ONE = Instance.at(ORDERS, "127.0.1.1", 80);
+    private static final ClientId CONNECTION = ClientId.connection("c1");
+
+    private final InProcessLinks links = new InProcessLinks();
+    private final AccessControl access = new AccessControl(() -> AccessView.EMPTY);
+    private final List<Node> running = new ArrayList<>();
+    private final Node a = new Node("a", Duration.ZERO);
+    private final Node b = new Node("b", Duration.ofHours(1));
+    private final Node c = new Node("c", Duration.ofMinutes(-5));
+    private final ServiceHistoryService histories =
+            new ServiceHistoryService(access, ScriptedView.lost(), a.state, a.peers);
+
+    private final class Node implements CommitHandler {
+        final NodeId id;
+        final ManualRuntime runtime = new ManualRuntime();
+        final NamingStateMachine state =
+                new NamingStateMachine(
+                        runtime,
+                        ComponentSettings.standard().state(),
+                        new PushDispatcher(
+                                runtime, ComponentSettings.standard().push(), PushMeter.fresh()));
+        final InstanceService instances;
+        final ServiceCatalogService catalog;
+        final Function<NodeId, InstanceRecords> peers;
+
+        Node(String name, Duration clockAhead) {
+            id = new NodeId(name);
+            runtime.setClock(clockAhead);
+            NamingValidator validator = new NamingValidator(4096);
+            NamingWriter writer =
+                    new NamingWriter(
+                            state::submit,
+                            new InMemoryCommandLog(runtime, this),
+                            state,
+                            new NamingWriter.Limits("", 64 << 20),
+                            new MemoryMonitor(new FindingRegistry(), () -> StateMemoryLimits.NONE),
+                            access);
+            instances = new InstanceService(runtime, validator, writer, state);
+            catalog = new ServiceCatalogService(validator, writer, state);
+            peers = PeerInstanceRecords.open(runtime, links.link(id), state);
+            state.joinCluster(new NodeIncarnation(id, 1));
+            state.onWrites(writes -> others().forEach(other -> other.state.applyInOrder(writes)));
+            state.start();
+            running.add(this);
+        }
+
+        List<Node> others() {
+            return running.stream().filter(node -> node != this).toList();
+        }
+
+        @Override
+        public <O extends Outcome> CompletionStage<O> committed(Command<O> command) {
+            others().forEach(other -> other.state.committed((PersistentCommand) command));
+            return CommitHandler.typed(state.committed((PersistentCommand) command));
+        }
+    }
+
+    ServiceHistoryTest() {
+        tellLiveness();
+    }
+
+    @AfterEach
+    void close() {
+        links.close();
+    }
+
+    @Test
+    void namesTheCallersThatOtherNodesHaveSeen() {
+        done(b.instances.register(OPERATOR, ORDERS, ONE));
+        done(c.instances.override(SCRIPT, ORDERS, ONE.withEnabled(false), true));
+        done(a.catalog.resetOverride(OPERATOR, ORDERS, ONE.address()));
+        done(c.instances.deregister(SCRIPT, ORDERS, ONE.ip(), 80, true));
+        done(b.instances.register(SCRIPT, ORDERS, ONE));
+
+        assertThat(events(""))
+                .containsExactly(
+                        "REGISTERED 8851 " + BY_OPERATOR,
+                        "DISABLED 8852 " + BY_SCRIPT,
+                        "ENABLED 8850 " + BY_OPERATOR,
+                        "REMOVED 8852 " + BY_SCRIPT,
+                        "REGISTERED 8851 " + BY_SCRIPT);
+        assertThat(answer("").objects("pageItems"))
+                .as("by the clock of the node that is asked")
+                .allMatch(event -> event.number("time", -1) == 0);
+        assertThat(answer("").texts("silentNodes")).isEmpty();
+    }
+
+    @Test
+    void tellsSinceWhenHeartbeatsAreMissingAndOutlivesTheService() {
+        done(a.instances.register(OPERATOR, ORDERS, ONE));
+        pass(20);
+        ClientId client = ClientId.address(ONE.ip(), 80, true);
+        NodeId ownerId = new RendezvousHash(List.of(a.id, b.id, c.id)).of(client);
+        Node owner =
+                running.stream().filter(node -> node.id.equals(ownerId)).findFirst().orElseThrow();
+        done(
+                owner.state.submit(
+                        new EphemeralCommand.Renew(ORDERS, client, owner.runtime.steadyMillis())));
+        assertThat(done(histories.contacts(OPERATOR, ORDERS, List.of(ONE))))
+                .containsExactly(
+                        Map.entry(
+                                ONE.address(),
+                                new InstanceRecords.Contact(
+                                        ONE.address(), Optional.of(20_000L), Optional.empty())));
+        pass(200);
+
+        assertThat(a.state.find(ORDERS)).isEmpty();
+        assertThat(reasons())
+                .containsExactly(
+                        "REGISTERED " + BY_OPERATOR,
+                        "UNHEALTHY no heartbeat since 1970-01-01T00:00:00Z",
+                        "HEALTHY heartbeats arrive again",
+                        "UNHEALTHY no heartbeat since 1970-01-01T00:00:20Z",
+                        "REMOVED no heartbeat since 1970-01-01T00:00:20Z");
+    }
+
+    @Test
+    void namesTheConnectionThatHasEnded() {
+        done(b.instances.register(SCRIPT, ORDERS, CONNECTION, List.of(ONE)));
+        b.instances.disconnect(CONNECTION);
+
+        assertThat(events(""))
+                .containsExactly(
+                        "REGISTERED 8851 " + BY_SCRIPT + ", connection c1",
+                        "REMOVED 8851 its connection c1 ended");
+    }
+
+    @Test
+    void keepsWhatTheOthersKnowWhenANodeDies() {
+        done(c.instances.register(SCRIPT, ORDERS, CONNECTION, List.of(ONE)));
+        done(c.instances.register(SCRIPT, ORDERS, persistent()));
+        running.remove(c);
+        links.drop(c.id);
+        tellLiveness();
+
+        assertThat(reasons())
+                .containsExactly(
+                        "REGISTERED reported by node 127.0.0.1:8852; the reason is not known",
+                        "REGISTERED request; the caller is not known",
+                        "REMOVED the node of its client is out of reach: 127.0.0.1:8852");
+        assertThat(answer("").texts("silentNodes")).containsExactly("127.0.0.1:8852");
+    }
+
+    @Test
+    void hasTheResultOfTheLeadersHealthCheck() {
+        Instance instance = persistent();
+        done(a.instances.register(SCRIPT, ORDERS, instance));
+        Prober.Outcome failed = new Prober.Outcome(HealthCheckState.Result.REFUSED, 500);
+        b.state.setLastChecks((_, _) -> Optional.of(new LastChecks.Check(0, failed)));
+        done(b.committed(new PersistentCommand.MarkHealth(ORDERS, instance.address(), false)));
+
+        assertThat(events("&event=unhealthy"))
+                .containsExactly("UNHEALTHY 8851 health check: HTTP status 500");
+        assertThat(done(histories.contacts(OPERATOR, ORDERS, List.of(instance))).values())
+                .containsExactly(
+                        new InstanceRecords.Contact(
+                                instance.address(), Optional.of(0L), Optional.of(failed)));
+    }
+
+    @Test
+    void saysThatAnInstanceIsDisabledFromItsStart() {
+        done(a.catalog.create(OPERATOR, ORDERS, ServiceDefinition.DEFAULT));
+        done(a.instances.override(OPERATOR, ORDERS, ONE.withEnabled(false), true));
+        done(b.instances.register(SCRIPT, ORDERS, ONE));
+
+        assertThat(reasons())
+                .containsExactly(
+                        "REGISTERED " + BY_SCRIPT,
+                        "DISABLED an earlier override of this address applies");
+    }
+
+    @Test
+    void filtersByTheExactAddress() {
+        for (String ip : List.of("127.0.1.1", "127.0.1.10", "127.0.11.1", "::1")) {
+            done(a.instances.register(SCRIPT, ORDERS, Instance.at(ORDERS, ip, 80)));
+        }
+        Function<String, List<String>> found =
+                address ->
+                        answer("&address=" + address).objects("pageItems").stream()
+                                .map(event -> event.text("ip", ""))
+                                .toList();
+
+        assertThat(found.apply("127.0.1.1")).containsExactly("127.0.1.1");
+        assertThat(found.apply("127.0.1.1:80")).containsExactly("127.0.1.1");
+        assertThat(found.apply("127.0.1.1:8")).isEmpty();
+        assertThat(found.apply("127.0.1.")).containsExactly("127.0.1.1", "127.0.1.10");
+        assertThat(found.apply("%5B::1%5D:80")).containsExactly("::1");
+    }
+
+    private static Instance persistent() {
+        return new Instance("127.0.1.2", 80, "DEFAULT", 1, true, true, false, new TreeMap<>(), "");
+    }
+
+    private void tellLiveness() {
+        List<NodeId> living = running.stream().map(node -> node.id).toList();
+        for (Node node : running) {
+            TreeMap<NodeId, LiveNodes.Peer> peers = new TreeMap<>();
+            for (Node other : List.of(a, b, c)) {
+                peers.put(
+                        other.id,
+                        new LiveNodes.Peer(
+                                1,
+                                running.contains(other)
+                                        ? LiveNodes.Presence.PRESENT
+                                        : LiveNodes.Presence.HIDDEN));
+            }
+            peers.remove(node.id);
+            done(node.state.updateLiveNodes(new LiveNodes(peers, living, living.size() == 3)));
+        }
+    }
+
+    private void pass(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            running.forEach(node -> node.runtime.pass(Duration.ofSeconds(1)));
+        }
+    }
+
+    private List<String> reasons() {
+        return events("").stream().map(event -> event.replaceFirst(" 885.", "")).toList();
+    }
+
+    /** Returns kind, port of the node, and reason of each event. */
+    private List<String> events(String filter) {
+        return answer(filter).objects("pageItems").stream()
+                .map(
+                        event ->
+                                String.join(
+                                        " ",
+                                        event.text("event", ""),
+                                        event.text("node", "").replace("127.0.0.1:", ""),
+                                        event.object("reason").orElseThrow().text("message", "")))
+                .toList();
+    }
+
+    private JsonObject answer(String filter) {
+        HttpCall call =
+                HttpCall.of(
+                        "GET",
+                        "/nacos/v3/admin/ns/service/history?serviceName=orders&oldestFirst=true"
+                                + filter,
+                        Map.of(),
+                        new byte[0]);
+        byte[] body =
+                EndpointCalls.serve(new ServiceHistoryEndpoints(histories, a.catalog), call)
+                        .join()
+                        .body();
+        return Json.parse(new String(body, UTF_8)).object("data").orElseThrow();
+    }
+
+    private static <T> T done(CompletionStage<T> stage) {
+        return stage.toCompletableFuture().join();
+    }
+}
