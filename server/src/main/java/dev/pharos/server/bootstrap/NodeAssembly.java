@@ -202,9 +202,11 @@ public final class NodeAssembly implements AutoCloseable {
                 counted(
                         new SocketProber(runtime, componentSettings.allowedNetworks()),
                         meters.probes());
-        new HealthCheckScheduler(
-                        runtime, naming::services, log, prober, leads, components.findings())
-                .start(() -> naming.settings().healthChecks());
+        HealthCheckScheduler checks =
+                new HealthCheckScheduler(
+                        runtime, naming::services, log, prober, leads, components.findings());
+        naming.setLastChecks(checks);
+        checks.start(() -> naming.settings().healthChecks());
         new RetentionJob(
                         runtime,
                         services.configs(),
@@ -353,6 +355,7 @@ public final class NodeAssembly implements AutoCloseable {
                         runtime,
                         stateMachines,
                         componentSettings.allowedNetworks(),
+                        components.cluster().map(ClusterRuntime::link),
                         new ConsoleSources.Watched(
                                 view, log, components.findings(), dispatcher, meters.push()));
         return new NodeInfo(
