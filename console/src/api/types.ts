@@ -230,6 +230,8 @@ export interface ClusterStatus {
   refusals: Refusal[];
   nodes: ClusterNode[];
   findings: Finding[];
+  /** Why there is no leader, in Chinese. */
+  noLeaderZh?: string;
 }
 
 /** Reason why changes are refused: of configurations and namespaces, of all else, or both. */

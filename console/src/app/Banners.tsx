@@ -32,6 +32,7 @@ export function StatusBanner() {
   const ofDatabase = (data?.findings ?? []).filter(({ name }) =>
     /database|removals|changes-lost/.test(name),
   );
+  const inChinese = (language === 'zh' && data?.noLeaderZh) || '';
   const isExplained = data?.refusals.some(({ changes }) => changes === 'configs');
   return (
     <div className="banners">
@@ -44,7 +45,7 @@ export function StatusBanner() {
           title={t(REFUSED[changes])}
           description={
             <>
-              <div>{plain(t.server(reason))}</div>
+              <div>{plain((hasNoLeader && inChinese) || t.server(reason))}</div>
               {hasNoLeader && <div>{t('Reads, ephemeral instances and pushes go on.')}</div>}
             </>
           }

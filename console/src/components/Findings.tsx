@@ -3,32 +3,11 @@ import { Alert } from 'antd';
 import { Link } from 'react-router';
 import { listTroubledServices } from '../api/services';
 import type { ClusterStatus, Finding } from '../api/types';
-import { useTranslation, type Language, type Translate } from '../i18n';
+import { useTranslation, type Language } from '../i18n';
 import { servicePath } from './paths';
 import { plain } from './text';
-import { span } from './time';
 
 const TROUBLED_SHOWN = 10;
-
-/** Returns a finding for each node that cannot be reached. */
-const unreachable = ({ nodes }: ClusterStatus, t: Translate): Finding[] =>
-  nodes
-    .filter((node) => !node.reachable)
-    .map((node) => ({
-      name: 'node-unreachable',
-      place: node.address,
-      cause: t('{node} has been unreachable for {time}: {problem}', {
-        node: node.address,
-        time: span(node.sinceMillis),
-        problem: t.server(node.problem),
-      }),
-      remedy:
-        2 * nodes.filter((one) => one.reachable).length <= nodes.length
-          ? t(
-              'Start the missing nodes. If most nodes are gone for good, stop this one and begin a new cluster from its data with `pharos backup last.backup` and `pharos restore last.backup --force --keep-database`, as docs/cluster.md describes.',
-            )
-          : t('Start the node, or take it out of the list of nodes if it is gone for good.'),
-    }));
 
 /** Returns cause and remedy in a language; the server writes both languages. */
 export const textOf = (finding: Finding, language: Language) =>
@@ -37,7 +16,7 @@ export const textOf = (finding: Finding, language: Language) =>
 /** Conditions that an operator should resolve. */
 export function Findings({ status }: { status: ClusterStatus }) {
   const { t, language } = useTranslation();
-  const findings = [...unreachable(status, t), ...status.findings];
+  const { findings } = status;
   const troubled = useQuery({
     queryKey: ['services', 'troubled'],
     queryFn: () => listTroubledServices(TROUBLED_SHOWN),

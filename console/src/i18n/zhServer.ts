@@ -89,25 +89,8 @@ const SENTENCES: [RegExp, string][] = [
   [/^its gray release (.+) was left out$/, '其灰度版本 $1 未被克隆'],
 ];
 
-/** Parts that the server puts together in many ways: why there is no leader, or no database. */
+/** Parts that the server puts together in many ways: why a node or a database is away. */
 const PHRASES: [RegExp, string][] = [
-  [/^no leader: /, '没有领导者：'],
-  [/ not reached for (\d+) s/g, ' 已 $1 秒无法连接'],
-  [/ not reached/g, ' 无法连接'],
-  [/(\d+) of (\d+) reached, (\d+) needed/, '$2 个节点中 $1 个可达，至少需要 $3 个'],
-  [/an election is in progress/, '正在选举'],
-  [/this node cannot reach the leader that others follow/, '本节点无法连接其他节点所跟随的领导者'],
-  [/this node waits to be added to the cluster/, '本节点正在等待加入集群'],
-  [/ has restarted with an empty data folder/g, ' 重启后数据目录为空'],
-  [
-    /start the missing nodes, or repair the network between them/,
-    '请启动缺失的节点，或修复节点间的网络',
-  ],
-  [/restore the data folders of these nodes, and restart them/, '请恢复这些节点的数据目录并重启'],
-  [
-    /ask another node, or try again in a moment; if it persists, .*/,
-    '请访问其他节点或稍后重试；如持续出现，请修复两者之间的网络',
-  ],
   [/try again in a moment|try again later/, '请稍后重试'],
   [/connection (was )?refused/gi, '连接被拒绝'],
   [
@@ -148,7 +131,9 @@ const PHRASES: [RegExp, string][] = [
 
 /** Returns a text of the server in Chinese; what is not known stays in its words. */
 export function serverInChinese(text: string): string {
-  const isComposed = /^(no leader: |the database )/.test(text);
+  const [, node, rest] = /^node (\S+): (.+)$/.exec(text) ?? [];
+  if (node && rest) return `节点 ${node}：${serverInChinese(rest)}`;
+  const isComposed = text.startsWith('the database ');
   const sentence = isComposed ? undefined : SENTENCES.find(([pattern]) => pattern.test(text));
   if (sentence) return text.replace(...sentence);
   const translated = PHRASES.reduce((whole, phrase) => whole.replace(...phrase), text);

@@ -1,9 +1,11 @@
 package dev.pharos.server.cluster;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.Findings.Finding;
+import dev.pharos.server.spi.Phrase;
 import dev.pharos.server.spi.SeedNodes;
-import java.util.ArrayList;
+import dev.pharos.server.text.ShellWords;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -18,13 +20,22 @@ sealed interface ClusterFormation {
     /**
      * Wait for other nodes. {@code isBrief} means that the cause will pass by itself in a moment.
      */
-    record Waiting(String cause, String remedy, boolean isBrief) implements ClusterFormation {
-        Waiting(String cause, String remedy) {
-            this(cause, remedy, false);
+    record Waiting(Finding finding, boolean isBrief) implements ClusterFormation {
+        Waiting(Finding finding) {
+            this(finding, false);
         }
 
-        static Waiting briefly(String cause) {
-            return new Waiting(cause, "try again in a moment", true);
+        /** {@code step}: what is going on, as a text or a {@link Phrase}. */
+        static Waiting briefly(Object step) {
+            return new Waiting(FindingKind.LEADER_EXPECTED.at(ClusterFindings.CLUSTER, step), true);
+        }
+
+        String cause() {
+            return finding.cause();
+        }
+
+        String remedy() {
+            return finding.remedy();
         }
     }
 
@@ -46,14 +57,13 @@ sealed interface ClusterFormation {
             return nodes.getFirst();
         }
 
+        Finding finding() {
+            return FindingKind.NAME_SETTLES.at(
+                    ClusterFindings.CLUSTER, seeds, founder(), FormationDelay.STANDARD.toSeconds());
+        }
+
         String cause() {
-            return "the name resolves to "
-                    + seeds
-                    + ", and all of these nodes are up; "
-                    + founder()
-                    + " founds the cluster once this has been stable for "
-                    + FormationDelay.STANDARD.toSeconds()
-                    + " s";
+            return finding().cause();
         }
     }
 
@@ -61,9 +71,17 @@ sealed interface ClusterFormation {
     record Join(String cluster) implements ClusterFormation {}
 
     /** Refuse to take part, because waiting does not help. */
-    record Refuse(String cause, String remedy) implements ClusterFormation {
-        Fault fault() {
-            return new Fault.NoLeader(cause, remedy);
+    record Refuse(Finding finding) implements ClusterFormation {
+        Refuse(String cause, String remedy) {
+            this(FindingKind.NOT_TAKING_PART.at(ClusterFindings.CLUSTER, cause, remedy));
+        }
+
+        String cause() {
+            return finding.cause();
+        }
+
+        String remedy() {
+            return finding.remedy();
         }
     }
 
@@ -84,7 +102,8 @@ sealed interface ClusterFormation {
             return new Join(cluster.get());
         }
         return cluster.isPresent()
-                ? Waiting.briefly("this node is contacting the listed nodes")
+                ? Waiting.briefly(
+                        new Phrase("this node is contacting the listed nodes", "本节点正在联系列表中的节点"))
                 : decideWithoutData(observation);
     }
 
@@ -92,14 +111,7 @@ sealed interface ClusterFormation {
     private static Optional<Refuse> refusal(ClusterObservation observation) {
         Optional<SeedStatus> copy = observation.findDuplicate();
         if (copy.isPresent()) {
-            return Optional.of(
-                    new Refuse(
-                            "the node at "
-                                    + copy.get().seed()
-                                    + " has the same node id, "
-                                    + observation.self().id()
-                                    + ": one of the two runs on a copy of the other's data folder",
-                            "empty the data folder of the newer one, and restart it"));
+            return Optional.of(new Refuse(new ClusterFindings(observation).copy(copy.get())));
         }
         List<SeedStatus> clusters =
                 observation.seeds().stream().filter(seed -> seed.cluster().isPresent()).toList();
@@ -109,13 +121,12 @@ sealed interface ClusterFormation {
                         .filter(seed -> seed.report().filter(one -> !one.empty()).isPresent())
                         .toList();
         if (clusters.stream().map(SeedStatus::cluster).distinct().count() > 1) {
+            Phrase memberships =
+                    Phrase.list(
+                            clusters.stream().map(ClusterFormation::describeMembership).toList());
             return Optional.of(
                     new Refuse(
-                            clusters.stream()
-                                    .map(ClusterFormation::describeMembership)
-                                    .collect(Collectors.joining(", ")),
-                            "clusters cannot be merged: keep the nodes of one in the list, and"
-                                    + " start the others with empty data folders"));
+                            FindingKind.CLUSTERS_MIXED.at(ClusterFindings.CLUSTER, memberships)));
         }
         if (!observation.own().empty() && !(clusters.isEmpty() && filled.isEmpty())) {
             return Optional.of(dataConflict(observation, clusters, filled));
@@ -126,26 +137,19 @@ sealed interface ClusterFormation {
     /** Describes the conflict between this node's data and that of other nodes. */
     private static Refuse dataConflict(
             ClusterObservation observation, List<SeedStatus> clusters, List<SeedStatus> filled) {
-        String others =
+        Phrase hasData = new Phrase("the node at {node} has data too", "节点 {node} 也有数据");
+        List<Phrase> others =
                 Stream.concat(
                                 clusters.stream().map(ClusterFormation::describeMembership),
-                                filled.stream()
-                                        .map(s -> "the node at " + s.seed() + " has data too"))
-                        .collect(Collectors.joining(", "));
+                                filled.stream().map(seed -> hasData.with(seed.seed())))
+                        .toList();
         return new Refuse(
-                "this node, at "
-                        + observation.self().address()
-                        + ", has data of its own, and "
-                        + others,
-                "empty the data folders of the nodes whose data is not needed, and restart"
-                        + " them; a backup can be restored on the cluster's first node");
+                FindingKind.DATA_CONFLICT.at(observation.self().address(), Phrase.list(others)));
     }
 
-    private static String describeMembership(SeedStatus seed) {
-        return "the node at "
-                + seed.seed()
-                + " belongs to the cluster "
-                + seed.cluster().orElseThrow();
+    private static Phrase describeMembership(SeedStatus seed) {
+        return new Phrase("the node at {node} belongs to the cluster {id}", "节点 {node} 属于集群 {id}")
+                .with(seed.seed(), seed.cluster().orElseThrow());
     }
 
     /** Decides among nodes that all have no data. */
@@ -160,31 +164,48 @@ sealed interface ClusterFormation {
                         .toList();
         if (counted.stream().allMatch(seed -> observation.isSelf(seed) || seed.reached())
                 && counted.stream().noneMatch(observation::isSelf)) {
-            return new Waiting(
-                    "none of the entries of "
-                            + observation.seedList().source()
-                            + " is this node: "
-                            + counted.stream()
-                                    .map(seed -> seed.seed() + " is " + seed.id().orElseThrow())
-                                    .collect(Collectors.joining(", ")),
-                    notListed(observation));
+            return new Waiting(new ClusterFindings(observation).notListed());
         }
-        List<String> missing = new ArrayList<>();
-        for (SeedStatus seed : counted) {
-            missing(observation, seed).ifPresent(missing::add);
+        List<SeedStatus> missing =
+                counted.stream()
+                        .filter(seed -> !observation.isSelf(seed) && seed.report().isEmpty())
+                        .toList();
+        return missing.isEmpty()
+                ? decideWithAllPresent(observation, counted)
+                : new Waiting(notFounded(observation, counted, missing));
+    }
+
+    private static Finding notFounded(
+            ClusterObservation observation, List<SeedStatus> counted, List<SeedStatus> missing) {
+        Phrase names =
+                Phrase.list(missing.stream().map(ClusterFormation::describeMissing).toList());
+        if (counted.stream().noneMatch(observation::isSelf)) {
+            Phrase unlisted =
+                    new Phrase(
+                            "and none of the reachable entries is this node, at {node}",
+                            "且可连接的地址都不是本节点 {node}");
+            names = Phrase.clauses(List.of(names, unlisted.with(observation.self().address())));
         }
-        if (missing.isEmpty()) {
-            return decideWithAllPresent(observation, counted);
+        int here = counted.size() - missing.size();
+        Optional<Phrase> remedies = new ClusterFindings(observation).specialRemedies(missing);
+        if (remedies.isPresent()) {
+            return FindingKind.FOUNDING_BLOCKED.at(
+                    ClusterFindings.CLUSTER, here, counted.size(), names, remedies.get());
         }
-        String met =
-                counted.stream().anyMatch(observation::isSelf)
-                        ? ""
-                        : "; and none of the reachable entries is this node, at "
-                                + observation.self().address();
-        return new Waiting(
-                describeMissing(counted.size(), counted.size() - missing.size(), missing) + met,
-                "start them; or remove them from the list on all nodes, or run pharos"
-                        + " cluster form --without HOST:PORT");
+        String entries =
+                missing.stream()
+                        .map(seed -> seed.seed().address().toString())
+                        .collect(Collectors.joining(","));
+        return FindingKind.NOT_FOUNDED.at(
+                ClusterFindings.CLUSTER, here, counted.size(), names, ShellWords.quoted(entries));
+    }
+
+    private static Phrase describeMissing(SeedStatus seed) {
+        Phrase reason =
+                seed.reached()
+                        ? new Phrase("it has not reported its list yet", "尚未报告其列表")
+                        : seed.problem().phrase();
+        return new Phrase("{node} ({reason})", "{node}（{reason}）").with(seed.seed(), reason);
     }
 
     private static ClusterFormation decideWithAllPresent(
@@ -195,102 +216,41 @@ sealed interface ClusterFormation {
                         .findFirst();
         if (filled.isPresent()) {
             return Waiting.briefly(
-                    "the node at " + filled.get().seed() + " has data, and founds the cluster");
+                    new Phrase(
+                                    "the node at {node} has data, and founds the cluster",
+                                    "节点 {node} 有数据，由它建立集群")
+                            .with(filled.get().seed()));
         }
-        for (SeedStatus seed : counted) {
-            Optional<NodeReport> theirs =
-                    seed.report().filter(r -> !r.seeds().equals(observation.own().seeds()));
-            if (theirs.isPresent()) {
-                return new Waiting(
-                        "the nodes have different lists: "
-                                + observation.own().seeds()
-                                + " here, and "
-                                + theirs.get().seeds()
-                                + " at "
-                                + seed.seed()
-                                + " ("
-                                + theirs.get().source()
-                                + ")",
-                        observation.seedList().dnsName().isPresent()
-                                ? "wait until the name resolves to the same addresses on all nodes"
-                                : "give all nodes the same list");
-            }
-        }
-        Optional<String> partial = observation.seedList().incompleteReason();
-        if (partial.isPresent()) {
-            return new Waiting(
-                    "the list may be incomplete: " + partial.get(),
-                    "wait until the name resolves to more addresses, or set"
-                            + " pharos.cluster.size to the number of nodes");
+        ClusterFindings findings = new ClusterFindings(observation);
+        Optional<Finding> mistake =
+                counted.stream()
+                        .flatMap(seed -> findings.differentList(seed).stream())
+                        .findFirst()
+                        .or(
+                                () ->
+                                        observation
+                                                .seedList()
+                                                .incompleteReason()
+                                                .map(
+                                                        reason ->
+                                                                FindingKind.LIST_INCOMPLETE.at(
+                                                                        ClusterFindings.CLUSTER,
+                                                                        reason)))
+                        .or(() -> findings.duplicate(counted));
+        if (mistake.isPresent()) {
+            return new Waiting(mistake.get());
         }
         List<NodeId> ids = counted.stream().map(seed -> seed.id().orElseThrow()).sorted().toList();
-        for (int i = 1; i < ids.size(); i++) {
-            if (ids.get(i).equals(ids.get(i - 1))) {
-                return duplicate(counted, ids.get(i));
-            }
-        }
         if (observation.seedList().mayGrow()) {
             return new AwaitStability(observation.own().seeds(), ids);
         }
         NodeId lowest = ids.getFirst();
         return lowest.equals(observation.self().id())
                 ? new Found()
-                : Waiting.briefly("all nodes are up, and " + lowest + " founds the cluster");
-    }
-
-    private static ClusterFormation duplicate(List<SeedStatus> seeds, NodeId id) {
-        String where =
-                seeds.stream()
-                        .filter(seed -> seed.isOf(id))
-                        .map(seed -> seed.seed().toString())
-                        .collect(Collectors.joining(" and "));
-        long runs =
-                seeds.stream()
-                        .filter(seed -> seed.isOf(id))
-                        .map(SeedStatus::handshake)
-                        .distinct()
-                        .count();
-        return runs > 1
-                ? new Waiting(
-                        "two nodes have the same id, " + id + ", at " + where,
-                        "one of them runs on a copy of the other's data folder: empty that, and"
-                                + " restart the node")
-                : new Waiting(
-                        "the entries " + where + " lead to one node, " + id,
-                        "name each node once in the list");
-    }
-
-    /** Returns why a listed node does not count yet; empty if it does. */
-    private static Optional<String> missing(ClusterObservation observation, SeedStatus seed) {
-        if (observation.isSelf(seed)) {
-            return Optional.empty();
-        }
-        if (!seed.reached()) {
-            return Optional.of(seed.seed() + " (" + seed.problem() + ")");
-        }
-        return seed.report().isEmpty()
-                ? Optional.of(seed.seed() + " (it has not reported its list yet)")
-                : Optional.empty();
-    }
-
-    private static String describeMissing(int all, int here, List<String> missing) {
-        return "the cluster is not founded yet: "
-                + here
-                + " of "
-                + all
-                + " nodes are here, missing "
-                + String.join(", ", missing);
-    }
-
-    /** Returns the remedy if none of the listed nodes is this one. */
-    static String notListed(ClusterObservation observation) {
-        if (observation.seedList().dnsName().isPresent()) {
-            return "wait until the name also resolves to this node, at "
-                    + observation.self().address();
-        }
-        return "this node is at "
-                + observation.self().address()
-                + ": add that to the list on all nodes, or set server.port and"
-                + " nacos.inetutils.ip-address to the listed address";
+                : Waiting.briefly(
+                        new Phrase(
+                                        "all nodes are up, and {node} founds the cluster",
+                                        "所有节点均已启动，由 {node} 建立集群")
+                                .with(lowest));
     }
 }

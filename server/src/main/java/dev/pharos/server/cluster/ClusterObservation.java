@@ -2,6 +2,7 @@ package dev.pharos.server.cluster;
 
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.transport.Handshake;
+import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.SeedNodes;
 import java.util.List;
@@ -72,6 +73,15 @@ record ClusterObservation(
     /** Returns the address under which this node is listed. */
     Optional<NodeAddress> ownEntry() {
         return seeds.stream().filter(this::isSelf).map(seed -> seed.seed().address()).findFirst();
+    }
+
+    /** Returns the address under which this node is listed, or else the one that it announces. */
+    NodeAddress ownAddress() {
+        return ownEntry().orElse(self.address());
+    }
+
+    boolean hasLeader() {
+        return own.status().flatMap(ClusterView.RaftStatus::leader).isPresent();
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.PeerLiveness;
+import dev.pharos.server.spi.Phrase;
 import dev.pharos.server.spi.RaftRole;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,6 +57,20 @@ final class MembershipView implements ClusterView {
                 current.content().cluster(),
                 ofOneLeader(nodes),
                 refusal);
+    }
+
+    @Override
+    public Optional<Phrase> whyNoLeader() {
+        MembershipStatus current = membership.currentStatus();
+        if (current.observation().hasLeader()) {
+            return Optional.empty();
+        }
+        NoLeaderReason.Explanation reason = NoLeaderReason.explain(current);
+        return Optional.of(
+                Phrase.clauses(
+                        List.of(
+                                reason.causeAt(current.observation().ownAddress()),
+                                reason.finding().remedyText())));
     }
 
     /**
@@ -107,7 +122,7 @@ final class MembershipView implements ClusterView {
                 seed.handshake()
                         .map(Handshake::peerPort)
                         .orElseGet(() -> seed.seed().peerPort(current.portOffset())),
-                liveness(seed, since),
+                liveness(seed, id.isPresent(), since),
                 since,
                 seed.report().map(NodeReport::trouble).orElse(seed.problem().text()),
                 seed.report()
@@ -126,11 +141,11 @@ final class MembershipView implements ClusterView {
                 .findFirst();
     }
 
-    private static PeerLiveness liveness(SeedStatus seed, Duration since) {
+    private static PeerLiveness liveness(SeedStatus seed, boolean isKnown, Duration since) {
         if (seed.reached()) {
             return PeerLiveness.UP;
         }
-        if (seed.handshake().isEmpty()) {
+        if (!isKnown || (seed.handshake().isEmpty() && !seed.isTried())) {
             return PeerLiveness.UNKNOWN;
         }
         return since.compareTo(DOWN_AFTER) < 0 ? PeerLiveness.SUSPECT : PeerLiveness.DOWN;

@@ -5,9 +5,11 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.ClusterMembership.MembershipStatus;
 import dev.pharos.server.cluster.ClusterStateFile.Stage;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.Findings.Finding;
 import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.Phrase;
 import dev.pharos.server.spi.RaftRole;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,81 +27,158 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
     /** A node that is added must first copy all data; clients wait for 3 s. */
     static final long ADDING_MILLIS = 2_500;
 
-    private static final String SOON = "try again in a moment";
-
     /** Reason on a standalone node. */
     public static final NoLeaderReason STANDALONE =
-            determine(0, "this standalone node is not the leader of its own log now", SOON);
+            new NoLeaderReason(
+                    new Fault.NoLeader(
+                            "this standalone node is not the leader of its own log now",
+                            "try again in a moment"),
+                    0);
 
-    private static final String UNKNOWN_ADDRESS = "a member at an unknown address";
+    private static final String PLACE = ClusterFindings.CLUSTER;
+    private static final Phrase SEEN_BY =
+            new Phrase("as node {node} sees it, {cause}", "从节点 {node} 看，{cause}");
+    private static final Phrase COUNT =
+            new Phrase(
+                    "{here} of {all} reached, {needed} needed",
+                    "{all} 个节点中 {here} 个可达，至少需要 {needed} 个");
+    private static final Phrase DETAILED = new Phrase("{text}: {details}", "{text}：{details}");
+    private static final Phrase ELECTION = new Phrase("an election is in progress", "正在选举");
+
+    /** The reason as a finding. */
+    record Explanation(Finding finding, long holdMillis) {
+        /**
+         * Returns the cause with the node that sees it, as callers may reach it through a proxy.
+         */
+        Phrase causeAt(NodeAddress node) {
+            return SEEN_BY.with(node, finding.causeText());
+        }
+    }
 
     static NoLeaderReason determine(MembershipStatus membership) {
+        Explanation reason = explain(membership);
+        String cause = reason.causeAt(membership.observation().ownAddress()).english();
+        return new NoLeaderReason(
+                new Fault.NoLeader(cause, reason.finding().remedy()), reason.holdMillis());
+    }
+
+    static Explanation explain(MembershipStatus membership) {
         boolean isNone = membership.content().stage() == Stage.NONE;
         return switch (membership.formation()) {
-            case ClusterFormation.Refuse no -> new NoLeaderReason(no.fault(), 0);
+            case ClusterFormation.Refuse no -> new Explanation(no.finding(), 0);
             case ClusterFormation.Waiting waiting when isNone ->
-                    determine(
-                            waiting.isBrief() ? ADDING_MILLIS : 0,
-                            waiting.cause(),
-                            waiting.remedy());
+                    new Explanation(waiting.finding(), waiting.isBrief() ? ADDING_MILLIS : 0);
             case ClusterFormation.AwaitStability awaitStability when isNone ->
-                    determine(0, awaitStability.cause(), "wait for that");
+                    new Explanation(awaitStability.finding(), 0);
             case ClusterFormation.Found _ when isNone ->
-                    determine(ADDING_MILLIS, "this node founds the cluster", SOON);
+                    soon(ADDING_MILLIS, new Phrase("this node founds the cluster", "本节点正在建立集群"));
             case ClusterFormation.Join join when isNone ->
-                    determine(ADDING_MILLIS, "this node joins the cluster " + join.cluster(), SOON);
+                    soon(
+                            ADDING_MILLIS,
+                            new Phrase("this node joins the cluster {id}", "本节点正在加入集群 {id}")
+                                    .with(join.cluster()));
             case ClusterFormation.Waiting _,
                     ClusterFormation.AwaitStability _,
                     ClusterFormation.Found _,
                     ClusterFormation.Join _ ->
-                    ofMember(membership);
+                    membership
+                                    .observation()
+                                    .own()
+                                    .voters()
+                                    .contains(membership.observation().self().id())
+                            ? ofMember(membership)
+                            : new Explanation(notAdded(membership), untilAdded(membership));
         };
     }
 
-    private static NoLeaderReason determine(long holdMillis, String cause, String remedy) {
-        return new NoLeaderReason(new Fault.NoLeader(cause, remedy), holdMillis);
+    private static Explanation soon(long holdMillis, Phrase step) {
+        return new Explanation(FindingKind.LEADER_EXPECTED.at(PLACE, step), holdMillis);
     }
 
-    private static NoLeaderReason ofMember(MembershipStatus membership) {
-        List<NodeId> voters = membership.observation().own().voters();
-        if (!voters.contains(membership.observation().self().id())) {
-            return determine(
-                    untilAdded(membership),
-                    "this node waits to be added to the cluster "
-                            + membership.content().cluster().orElse("")
-                            + describe(membership, leaders(membership)),
-                    "if no member lists it, add "
-                            + own(membership)
-                            + " to the list of one; else try again in a moment");
-        }
+    private static Finding notAdded(MembershipStatus membership) {
+        String cluster = membership.content().cluster().orElse("");
+        List<SeedStatus> members =
+                membership.observation().seeds().stream()
+                        .filter(
+                                seed ->
+                                        seed.report()
+                                                .filter(
+                                                        report ->
+                                                                seed.id()
+                                                                        .filter(
+                                                                                report.voters()
+                                                                                        ::contains)
+                                                                        .isPresent())
+                                                .isPresent())
+                        .toList();
+        boolean isLed =
+                members.stream()
+                        .flatMap(seed -> seed.report().flatMap(NodeReport::status).stream())
+                        .anyMatch(
+                                status ->
+                                        status.leader().isPresent()
+                                                || status.role() == RaftRole.LEADER);
+        return members.isEmpty() || isLed
+                ? FindingKind.NOT_ADDED.at(
+                        PLACE,
+                        detailed(Phrase.of(cluster), membership, leaders(membership)),
+                        membership.observation().ownAddress())
+                : FindingKind.NOBODY_ADDS.at(PLACE, cluster, members.getFirst().seed().address());
+    }
+
+    private static Explanation ofMember(MembershipStatus membership) {
+        ClusterObservation observation = membership.observation();
+        List<NodeId> voters = observation.own().voters();
         List<NodeId> missing =
-                voters.stream().filter(voter -> !membership.observation().reaches(voter)).toList();
+                voters.stream().filter(voter -> !observation.reaches(voter)).toList();
         int here = voters.size() - missing.size();
         int needed = voters.size() / 2 + 1;
-        long away = missing.stream().filter(node -> !isEmptied(membership, node)).count();
-        String count = here + " of " + voters.size() + " reached, " + needed + " needed";
-        List<NodeId> unreachedLeaders = leaders(membership);
-        if (here >= needed && !unreachedLeaders.isEmpty()) {
-            return determine(
-                    ELECTION_MILLIS,
-                    "this node cannot reach the leader that others follow"
-                            + describe(membership, unreachedLeaders)
-                            + "; "
-                            + count,
-                    "ask another node, or try again in a moment; if it persists, repair the network"
-                            + " between the two");
+        Phrase count = COUNT.with(here, voters.size(), needed);
+        if (here < needed) {
+            long away = missing.stream().filter(node -> !isEmptied(membership, node)).count();
+            return new Explanation(
+                    here + away < needed
+                            ? FindingKind.MAJORITY_WIPED.at(
+                                    PLACE, describe(membership, missing), count)
+                            : noMajority(membership, missing, count),
+                    0);
         }
-        return here >= needed
-                ? determine(
-                        ELECTION_MILLIS,
-                        "an election is in progress" + describe(membership, missing) + "; " + count,
-                        SOON)
-                : determine(
-                        0,
-                        describe(membership, missing).substring(2) + "; " + count,
-                        here + away >= needed
-                                ? "start the missing nodes, or repair the network between them"
-                                : "restore the data folders of these nodes, and restart them");
+        List<NodeId> unreachedLeaders = leaders(membership);
+        if (!unreachedLeaders.isEmpty()) {
+            return new Explanation(
+                    FindingKind.LEADER_UNREACHED.at(
+                            PLACE, describe(membership, unreachedLeaders), count),
+                    ELECTION_MILLIS);
+        }
+        List<NodeAddress> starting =
+                observation.seeds().stream()
+                        .filter(
+                                seed ->
+                                        seed.reached()
+                                                && seed.id().filter(voters::contains).isPresent())
+                        .filter(seed -> seed.report().flatMap(NodeReport::status).isEmpty())
+                        .map(seed -> seed.seed().address())
+                        .toList();
+        Phrase step =
+                here - starting.size() < needed
+                        ? new Phrase("{nodes} is starting", "{nodes} 正在启动")
+                                .with(Phrase.list(starting))
+                        : ELECTION;
+        return soon(
+                ELECTION_MILLIS,
+                Phrase.clauses(List.of(detailed(step, membership, missing), count)));
+    }
+
+    private static Finding noMajority(
+            MembershipStatus membership, List<NodeId> missing, Phrase count) {
+        Phrase names = describe(membership, missing);
+        return new ClusterFindings(membership.observation())
+                .specialRemedies(
+                        missing.stream()
+                                .flatMap(node -> findStatus(membership, node).stream())
+                                .toList())
+                .map(remedies -> FindingKind.MAJORITY_BLOCKED.at(PLACE, names, count, remedies))
+                .orElseGet(() -> FindingKind.NO_MAJORITY.at(PLACE, names, count));
     }
 
     /**
@@ -117,19 +196,12 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
                 members.stream()
                         .flatMap(report -> report.status().stream())
                         .anyMatch(status -> status.role() == RaftRole.LEADER);
-        NodeAddress own = own(membership);
+        NodeAddress own = membership.observation().ownAddress();
         boolean isListed = members.stream().anyMatch(one -> one.seeds().find(own).isPresent());
         if (!isLed) {
             return 0;
         }
         return isListed ? ADDING_MILLIS : ELECTION_MILLIS;
-    }
-
-    private static NodeAddress own(MembershipStatus membership) {
-        return membership
-                .observation()
-                .ownEntry()
-                .orElse(membership.observation().self().address());
     }
 
     /** Returns the leaders that other nodes report and that this node cannot reach. */
@@ -145,13 +217,13 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
                 .toList();
     }
 
-    /** Lists the nodes after a separator; empty if there are none. */
-    private static String describe(MembershipStatus membership, List<NodeId> nodes) {
-        List<String> reasons = new ArrayList<>();
-        for (NodeId node : nodes) {
-            reasons.add(describe(membership, node));
-        }
-        return reasons.isEmpty() ? "" : ": " + String.join(", ", reasons);
+    /** Adds what is known of these nodes, if there are any. */
+    private static Phrase detailed(Phrase text, MembershipStatus membership, List<NodeId> nodes) {
+        return nodes.isEmpty() ? text : DETAILED.with(text, describe(membership, nodes));
+    }
+
+    private static Phrase describe(MembershipStatus membership, List<NodeId> nodes) {
+        return Phrase.list(nodes.stream().map(node -> describe(membership, node)).toList());
     }
 
     /**
@@ -174,25 +246,26 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
                                         .findFirst());
     }
 
-    private static String describe(MembershipStatus membership, NodeId node) {
-        NodeAddress known = membership.content().known().get(node);
-        Optional<SeedStatus> seed = findStatus(membership, node);
-        if (isEmptied(membership, node)) {
-            return seed.orElseThrow().seed() + " has restarted with an empty data folder";
+    private static Phrase describe(MembershipStatus membership, NodeId node) {
+        Optional<SeedStatus> found = findStatus(membership, node);
+        if (found.isEmpty()) {
+            NodeAddress known = membership.content().known().get(node);
+            return new Phrase("{node} not reached", "{node} 无法连接")
+                    .with(
+                            known != null
+                                    ? known
+                                    : new Phrase("a member at an unknown address", "地址未知的成员"));
         }
-        String where = seed.map(s -> s.seed().toString()).orElse(UNKNOWN_ADDRESS);
-        if (known != null && seed.isEmpty()) {
-            where = known.toString();
-        }
-        String reason =
-                seed.map(
-                                s ->
-                                        " for "
-                                                + (membership.nowMillis() - s.sinceMillis()) / 1000
-                                                + " s ("
-                                                + s.problem()
-                                                + ")")
-                        .orElse("");
-        return where + " not reached" + reason;
+        SeedStatus seed = found.get();
+        return isEmptied(membership, node)
+                ? new Phrase("{node} has restarted with an empty data folder", "{node} 重启后数据目录为空")
+                        .with(seed.seed())
+                : new Phrase(
+                                "{node} not reached for {time} s ({reason})",
+                                "{node} 已 {time} 秒无法连接（{reason}）")
+                        .with(
+                                seed.seed(),
+                                (membership.nowMillis() - seed.sinceMillis()) / 1000,
+                                seed.problem().phrase());
     }
 }

@@ -28,6 +28,8 @@ import java.util.Optional;
  * @param level number of its {@link FeatureLevel}; a report without one has the first level
  * @param trouble why it is not fit to lead or to take clients; empty if it is, and in reports of
  *     earlier versions
+ * @param sentAtMillis time of its wall clock; absent before it is sent, and in reports of earlier
+ *     versions
  */
 record NodeReport(
         Optional<String> cluster,
@@ -39,7 +41,8 @@ record NodeReport(
         List<NodeId> voters,
         Optional<StateMemoryLimits> memory,
         int level,
-        String trouble) {
+        String trouble,
+        Optional<Long> sentAtMillis) {
     private static final int VERSION = 1;
 
     NodeReport {
@@ -66,12 +69,38 @@ record NodeReport(
                 voters,
                 memory,
                 FeatureLevel.CURRENT.number(),
-                "");
+                "",
+                Optional.empty());
     }
 
     NodeReport withTrouble(String text) {
         return new NodeReport(
-                cluster, seeds, source, empty, excluded, status, voters, memory, level, text);
+                cluster,
+                seeds,
+                source,
+                empty,
+                excluded,
+                status,
+                voters,
+                memory,
+                level,
+                text,
+                sentAtMillis);
+    }
+
+    NodeReport sentAt(long millis) {
+        return new NodeReport(
+                cluster,
+                seeds,
+                source,
+                empty,
+                excluded,
+                status,
+                voters,
+                memory,
+                level,
+                trouble,
+                Optional.of(millis));
     }
 
     /**
@@ -95,7 +124,17 @@ record NodeReport(
                                         Duration.ZERO,
                                         Duration.ZERO));
         return new NodeReport(
-                cluster, seeds, source, empty, excluded, rough, voters, memory, level, trouble);
+                cluster,
+                seeds,
+                source,
+                empty,
+                excluded,
+                rough,
+                voters,
+                memory,
+                level,
+                trouble,
+                Optional.empty());
     }
 
     byte[] encode() {
@@ -111,6 +150,7 @@ record NodeReport(
         out.optional(memory, NodeReport::write);
         out.int32(level);
         out.text(trouble);
+        out.optional(sentAtMillis, ByteWriter::int64);
         return out.toBytes();
     }
 
@@ -147,7 +187,8 @@ record NodeReport(
                 in.each(NodeReport::id),
                 in.hasMore() ? in.optional(NodeReport::memory) : Optional.empty(),
                 in.hasMore() ? in.int32() : FeatureLevel.FIRST.number(),
-                in.hasMore() ? in.text() : "");
+                in.hasMore() ? in.text() : "",
+                in.hasMore() ? in.optional(ByteReader::int64) : Optional.empty());
     }
 
     private static SeedNodes nodes(ByteReader in) {

@@ -94,7 +94,7 @@ final class NodeReports implements PeerLink.MessageHandler {
 
     /** Sends this node's report to all reachable nodes. */
     void broadcast(NodeReport own) {
-        byte[] message = own.encode();
+        byte[] message = own.sentAt(runtime.millis()).encode();
         for (PeerStatus status : connections.status()) {
             if (status.reached()) {
                 status.handshake()

@@ -1,8 +1,10 @@
 package dev.pharos.server.cluster;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.server.spi.FindingException;
+import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.Phrase;
 import dev.pharos.server.spi.SeedNode;
 import dev.pharos.server.spi.SeedNodes;
 import dev.pharos.server.text.LookalikeCharacters;
@@ -11,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -34,8 +37,7 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
                     SeedNodes.parse(
                             LookalikeCharacters.ascii(text()), source, settings.standardPort());
             if (seeds.seeds().stream().anyMatch(SeedNode::isLoopback)) {
-                SeedNodes all = seeds;
-                seeds.requireUnmixed(source, seed -> leadsHere(seed, all, source));
+                requireUnmixed(seeds, source);
             }
         } catch (FaultException e) {
             throw new IOException(e.getMessage(), e);
@@ -46,24 +48,33 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
                 : new SeedList(seeds, source, Optional.empty(), Optional.empty());
     }
 
+    /** Either all nodes or none must have an address that leads every machine to itself. */
+    private void requireUnmixed(SeedNodes seeds, String source) throws FindingException {
+        List<SeedNode> here = new ArrayList<>();
+        List<SeedNode> others = new ArrayList<>();
+        for (SeedNode seed : seeds.seeds()) {
+            (leadsHere(seed, seeds, source) ? here : others).add(seed);
+        }
+        if (!others.isEmpty()) {
+            throw new FindingException(
+                    FindingKind.LOCALHOST_LISTED.at(source, here.getFirst(), Phrase.list(others)));
+        }
+    }
+
     /**
      * Returns whether an address leads every machine to itself. A host name may do so too, and may
      * then be a second name for a listed node.
      */
-    private boolean leadsHere(SeedNode seed, SeedNodes seeds, String source) {
+    private boolean leadsHere(SeedNode seed, SeedNodes seeds, String source)
+            throws FindingException {
         if (!seed.isDnsName()) {
             return seed.isLoopback();
         }
         List<SeedNode> resolved = resolve(seed);
         for (SeedNode one : resolved) {
             if (seeds.find(one.address()).isPresent()) {
-                throw new FaultException(
-                        new Fault.Invalid(
-                                source,
-                                seed.toString(),
-                                "each node once; "
-                                        + one
-                                        + " is in the list too, and is the same node"));
+                throw new FindingException(
+                        FindingKind.NODE_LISTED_TWICE.at(source, Phrase.list(List.of(one, seed))));
             }
         }
         return !resolved.isEmpty() && resolved.stream().allMatch(SeedNode::isLoopback);

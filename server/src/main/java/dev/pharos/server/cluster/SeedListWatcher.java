@@ -1,17 +1,19 @@
 package dev.pharos.server.cluster;
 
+import dev.pharos.server.spi.FindingException;
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.Findings.Finding;
 import dev.pharos.server.spi.NodeRuntime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the seed list at regular intervals. If it cannot be read, that is logged once, and the
+ * Reads the seed list at regular intervals. If it cannot be read, that is a finding, and the
  * previous list stays in use. The file itself is never written.
  *
  * <p>A list with a single DNS name stands for all addresses that the name resolves to.
@@ -23,6 +25,7 @@ public final class SeedListWatcher {
     private final NodeRuntime runtime;
     private final SeedListReader reader;
     private volatile SeedList current;
+    private volatile Optional<Finding> finding = Optional.empty();
     private volatile boolean closed;
 
     /** Location of the seed list. */
@@ -70,6 +73,11 @@ public final class SeedListWatcher {
         return current;
     }
 
+    /** Returns why the previous list stays in use, if it does. Thread: any. */
+    Optional<Finding> finding() {
+        return finding;
+    }
+
     /** Starts to read the list again at intervals, and runs {@code changed} after each change. */
     void start(Runnable changed) {
         if (!closed) {
@@ -89,7 +97,14 @@ public final class SeedListWatcher {
                     unresolved(before).isPresent()
                             ? read
                             : unresolved(read).map(before::withProblem).orElse(read);
+            finding =
+                    current.problem()
+                            .map(problem -> FindingKind.LIST_UNUSABLE.at(read.source(), problem));
         } catch (IOException e) {
+            finding =
+                    Optional.of(
+                            FindingException.findingOf(
+                                    e, FindingKind.LIST_UNUSABLE, before.source()));
             current = before.withProblem(String.valueOf(e.getMessage()));
         }
         if (!current.equals(before)) {
@@ -112,14 +127,6 @@ public final class SeedListWatcher {
     private static void log(SeedList before, SeedList now) {
         if (!now.seeds().equals(before.seeds())) {
             LOG.info("list={} source=\"{}\"", now.seeds(), now.source());
-        }
-        if (!Objects.equals(now.problem(), before.problem())) {
-            now.problem()
-                    .ifPresent(
-                            problem ->
-                                    LOG.warn(
-                                            "the previous list of nodes stays in use: {}",
-                                            problem));
         }
     }
 }

@@ -172,4 +172,9 @@ public interface ClusterView {
     }
 
     Cluster now();
+
+    /** Returns the refusal of a node without a leader in both languages; absent if it has one. */
+    default Optional<Phrase> whyNoLeader() {
+        return Optional.empty();
+    }
 }

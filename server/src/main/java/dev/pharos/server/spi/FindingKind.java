@@ -11,6 +11,247 @@ import java.util.stream.Stream;
  * this list. Findings need no login, so they name no services or configurations.
  */
 public enum FindingKind {
+    // The list of nodes, and the nodes in it.
+    LIST_UNUSABLE(
+            "list-unusable",
+            "{reason}",
+            "节点列表无法使用：{reason}",
+            "correct the list; a running node reads its file again at once, and keeps the"
+                    + " former list until then",
+            "请修正列表；运行中的节点会立即重新读取文件，在此之前沿用原列表"),
+    LOCALHOST_LISTED(
+            "localhost-listed",
+            "{place}: {entry} leads each machine to itself, so {others} cannot reach that node",
+            "{place}：{entry} 在每台机器上都指向其自身，因此 {others} 无法连接该节点",
+            "list it by an address of its machine; or use such addresses for all nodes, if"
+                    + " they run on one machine",
+            "请改用该节点所在机器的地址；如果所有节点都在一台机器上，请全部使用这类地址"),
+    NODE_LISTED_TWICE(
+            "node-listed-twice",
+            "{place}: the entries {entries} lead to one node",
+            "{place}：{entries} 指向同一个节点",
+            "name each node once in the list",
+            "请在列表中每个节点只写一次"),
+    NODE_NOT_LISTED(
+            "node-not-listed",
+            "none of the entries of {place} is this node",
+            "{place} 中没有本节点",
+            "this node is at {address}: add that to the list on all nodes, or set server.port"
+                    + " and nacos.inetutils.ip-address to the listed address",
+            "本节点位于 {address}：请在所有节点的列表中加入它，或将 server.port 和 nacos.inetutils.ip-address 设为列表中的地址"),
+    NAME_LACKS_NODE(
+            "node-not-listed",
+            "none of the entries of {place} is this node",
+            "{place} 中的域名未解析到本节点",
+            "wait until the name also resolves to this node, at {address}",
+            "请等待该域名也解析到本节点 {address}"),
+    LISTS_DIFFER(
+            "lists-differ",
+            "the nodes have different lists: {own} here, and {other} at {place} ({source})",
+            "节点列表不一致：本节点为 {own}，{place} 为 {other}（{source}）",
+            "give all nodes the same list",
+            "请让所有节点使用相同的列表"),
+    ADDRESSES_DIFFER(
+            "lists-differ",
+            "the nodes have different lists: {own} here, and {other} at {place} ({source})",
+            "节点列表不一致：本节点为 {own}，{place} 为 {other}（{source}）",
+            "wait until the name resolves to the same addresses on all nodes",
+            "请等待该域名在所有节点上解析出相同的地址"),
+    NOT_LISTED_THERE(
+            "lists-differ",
+            "{place} refuses this node: {reason}",
+            "{place} 拒绝了本节点，因为其列表中没有本节点连接时所用的地址",
+            "give all nodes the same list, with the addresses that they connect from; or set"
+                    + " the same pharos.cluster.secret on all",
+            "请让所有节点使用相同的列表，并写入它们发起连接所用的地址；或在所有节点上设置相同的 pharos.cluster.secret"),
+    ENTRY_REFUSED(
+            "entry-refused",
+            "{place} is not reached: nothing listens at its port for nodes (connection refused)",
+            "{place} 无法连接：其节点间通信端口无人监听（连接被拒绝）",
+            "start the node there; if it is gone for good, or the entry is wrong, correct the"
+                    + " list on all nodes",
+            "请启动该节点；如果它已永久下线或地址有误，请修正所有节点的列表"),
+    ENTRY_SILENT(
+            "entry-silent",
+            "{place} is not reached: its port for nodes does not answer",
+            "{place} 无法连接：其节点间通信端口没有响应",
+            "see that its machine and process run, and that no firewall blocks that port (by"
+                    + " default 1000 below the HTTP port)",
+            "请确认其机器和进程在运行，且防火墙未拦截该端口（默认为 HTTP 端口减 1000）"),
+    ENTRY_UNRESOLVED(
+            "entry-unresolved",
+            "{place} is not reached: its host name cannot be resolved",
+            "{place} 无法连接：无法解析其主机名",
+            "correct the name in the list on all nodes, or add it to DNS or /etc/hosts",
+            "请在所有节点的列表中修正该名称，或将其加入 DNS 或 /etc/hosts"),
+    ENTRY_NOT_A_NODE(
+            "entry-not-a-node",
+            "another program answers at the port for nodes of {place}: {reason}",
+            "{place} 的节点间通信端口上应答的是其他程序",
+            "list the node by its HTTP port, whose port for nodes is 1000 below; or end that"
+                    + " program, and start the node",
+            "请在列表中写节点的 HTTP 端口（节点间通信端口为其减 1000）；或结束该程序并启动节点"),
+    ENTRY_FAILED(
+            "entry-failed",
+            "{place} is not reached: {reason}",
+            "{place} 无法连接：{reason}",
+            "run `pharos doctor` on that node, and compare the TLS settings of the two",
+            "请在该节点上执行 `pharos doctor`，并比较两个节点的 TLS 设置"),
+    WRONG_SECRET(
+            "wrong-secret",
+            "{place} and this node have different secrets: {reason}",
+            "{place} 与本节点的密钥不同",
+            "set the same pharos.cluster.secret on both, and restart the one that you"
+                    + " changed; `pharos cluster token` prints that of a member",
+            "请在两个节点上设置相同的 pharos.cluster.secret，并重启被修改的节点；在成员上执行 `pharos cluster token` 可输出其密钥"),
+    VERSION_CANNOT_JOIN(
+            "version-cannot-join",
+            "{place} runs a version that cannot work with this one: {reason}",
+            "{place} 运行的版本无法与本节点协作",
+            "install the same release on both; `pharos --version` prints it",
+            "请在两个节点上安装相同的版本；`pharos --version` 可显示版本"),
+    OTHER_CLUSTER(
+            "other-cluster",
+            "the data folder of {place} is of the cluster {odd}, and that of {others} of the"
+                    + " cluster {usual}",
+            "{place} 的数据目录属于集群 {odd}，而 {others} 的属于集群 {usual}",
+            "if {usual} is the right one, stop {place}, move its data folder aside and start"
+                    + " it again: it joins and is filled; else take the wrong nodes out of"
+                    + " the list",
+            "如果 {usual} 是正确的集群，请停止 {place}，移走其数据目录后重新启动，它会加入并同步数据；否则请从列表中删除错误的节点"),
+    CLUSTERS_MIXED(
+            "other-cluster",
+            "{memberships}",
+            "列表中的节点属于不同的集群：{memberships}",
+            "clusters cannot be merged: keep the nodes of one in the list, and start the"
+                    + " others with empty data folders",
+            "集群无法合并：请在列表中保留一个集群的节点，其余节点用空的数据目录启动"),
+    DATA_CONFLICT(
+            "data-conflict",
+            "this node, at {place}, has data of its own, and {others}",
+            "本节点 {place} 已有自己的数据，而{others}",
+            "empty the data folders of the nodes whose data is not needed, and restart them;"
+                    + " a backup can be restored on the cluster's first node",
+            "请清空不需要其数据的节点的数据目录并重启；备份可以在集群的第一个节点上恢复"),
+    FOLDER_COPIED(
+            "folder-copied",
+            "the node at {place} has the same node id, {id}, as {other}: one of the two runs"
+                    + " on a copy of the other's data folder",
+            "{place} 与{other}的节点 ID 相同（{id}）：其中一个使用了另一个的数据目录副本",
+            "empty the data folder of the newer one, and restart it",
+            "请清空较新节点的数据目录并重启"),
+    EVEN_MEMBERS(
+            "even-members",
+            "the cluster has {count} members, and survives no more failures than one of {fewer}",
+            "集群有 {count} 个成员，能容忍的故障数并不比 {fewer} 个成员时多",
+            "add a node to the list on all nodes and start it, or take one out",
+            "请在所有节点的列表中增加一个节点并启动它，或去掉一个"),
+    REPEATED_ELECTIONS(
+            "repeated-elections",
+            "there were {count} or more elections within {minutes} minutes",
+            "{minutes} 分钟内发生了至少 {count} 次选举",
+            "unless you moved the lead, look for packet loss between the nodes, and for nodes"
+                    + " short of processor time or memory",
+            "如果不是手动转移领导权，请检查节点间是否丢包，以及节点的 CPU 或内存是否不足"),
+    CLOCK_OFF(
+            "clock-off",
+            "the clock of {place} differs from that of {others} by about {minutes} min;"
+                    + " logins may end early or late, and recorded times are wrong",
+            "{place} 的时钟与 {others} 相差约 {minutes} 分钟；登录可能提前或延迟失效，记录的时间也不准确",
+            "synchronize the clocks of the machines with NTP; no restart is needed",
+            "请用 NTP 同步各机器的时钟，无需重启"),
+    NODE_IN_TROUBLE(
+            "node-in-trouble",
+            "{trouble}",
+            "节点 {place} 出现故障：{trouble}",
+            "run `pharos doctor` on that node",
+            "请在该节点上执行 `pharos doctor`"),
+
+    // Reasons why there is no leader; they are also the text of a 503.
+    NOT_FOUNDED(
+            "not-founded",
+            "the cluster is not founded yet: {here} of {all} nodes are here, missing {missing}",
+            "集群尚未建立：{all} 个节点中已有 {here} 个，缺少 {missing}",
+            "start them; or remove them from the list on all nodes, or run `pharos cluster"
+                    + " form --without {entries}`",
+            "请启动它们；或从所有节点的列表中删除它们，或执行 `pharos cluster form --without {entries}`"),
+    FOUNDING_BLOCKED(
+            "not-founded",
+            "the cluster is not founded yet: {here} of {all} nodes are here, missing {missing}",
+            "集群尚未建立：{all} 个节点中已有 {here} 个，缺少 {missing}",
+            "{remedies}",
+            "{remedies}"),
+    LIST_INCOMPLETE(
+            "not-founded",
+            "the list may be incomplete: {reason}",
+            "节点列表可能不完整：{reason}",
+            "wait until the name resolves to more addresses, or set pharos.cluster.size to"
+                    + " the number of nodes",
+            "请等待域名解析出更多地址，或将 pharos.cluster.size 设为节点数"),
+    NAME_SETTLES(
+            "not-founded",
+            "the name resolves to {addresses}, and all of these nodes are up; {founder}"
+                    + " founds the cluster once this has been stable for {seconds} s",
+            "域名解析为 {addresses}，这些节点均已启动；保持稳定 {seconds} 秒后由 {founder} 建立集群",
+            "wait for that",
+            "请等待"),
+    LEADER_EXPECTED("no-leader", "{step}", "暂时没有领导者：{step}", "try again in a moment", "请稍后重试"),
+    NOT_TAKING_PART("no-leader", "{reason}", "本节点未参与集群：{reason}", "{remedy}", "{remedy}"),
+    NOT_ADDED(
+            "no-leader",
+            "this node waits to be added to the cluster {cluster}",
+            "本节点正在等待加入集群 {cluster}",
+            "if no member lists it, add {address} to the list of one; else try again in a moment",
+            "如果没有成员的列表包含它，请将 {address} 加入任一成员的列表；否则请稍后重试"),
+    NOBODY_ADDS(
+            "no-leader",
+            "this node waits to be added to the cluster {cluster}, which has no leader",
+            "本节点正在等待加入集群 {cluster}，但该集群没有领导者",
+            "run `pharos doctor` on the member {member}: it shows what the cluster needs",
+            "请在成员 {member} 上执行 `pharos doctor`，查看集群缺少什么"),
+    LEADER_UNREACHED(
+            "no-leader",
+            "this node cannot reach the leader that others follow: {leader}; {count}",
+            "本节点无法连接其他节点所跟随的领导者：{leader}；{count}",
+            "ask another node, or try again in a moment; if it persists, repair the network"
+                    + " between the two",
+            "请访问其他节点或稍后重试；如持续出现，请修复两者之间的网络"),
+    NO_MAJORITY(
+            "no-majority",
+            "{missing}; {count}",
+            "节点未过半数：{missing}；{count}",
+            "start the missing nodes, or repair the network between them",
+            "请启动缺失的节点，或修复节点间的网络"),
+    MAJORITY_BLOCKED(
+            "no-majority",
+            "{missing}; {count}",
+            "节点未过半数：{missing}；{count}",
+            "{remedies}",
+            "{remedies}"),
+    MAJORITY_AWAY(
+            "no-majority",
+            "this node reaches no majority of the members, and refuses durable writes",
+            "本节点连接不到过半数的成员，因此拒绝持久化写入",
+            "start the missing nodes, or repair the network between them. If most are gone"
+                    + " for good, stop this node, run `pharos backup last.backup` and `pharos"
+                    + " restore"
+                    + " last.backup --force --keep-database`, and start it and then the others with"
+                    + " empty data folders",
+            "请启动缺失的节点，或修复节点间的网络。如果多数节点已永久丢失，请停止本节点，执行 `pharos backup last.backup` 和 `pharos"
+                    + " restore last.backup --force --keep-database`，再启动本节点，然后用空的数据目录启动其他节点"),
+    MAJORITY_WIPED(
+            "majority-wiped",
+            "{missing}; {count}",
+            "多数成员的数据已丢失：{missing}；{count}",
+            "restore the data folders of these nodes, and restart them. If these are lost,"
+                    + " stop all nodes, run `pharos backup last.backup` and `pharos restore"
+                    + " last.backup"
+                    + " --force --keep-database` on this one, empty the data folders of the"
+                    + " others, and"
+                    + " start all",
+            "请恢复这些节点的数据目录并重启。如果已无法恢复，请停止所有节点，在本节点执行 `pharos backup last.backup` 和 `pharos"
+                    + " restore last.backup --force --keep-database`，清空其他节点的数据目录，然后全部启动"),
+
     // Security.
     CERTIFICATE_NOT_YET_VALID(
             "certificate-expires",

@@ -2,7 +2,7 @@ package dev.pharos.server.spi;
 
 /** Liveness of another node, as seen by this one. */
 public enum PeerLiveness {
-    /** Has never responded. */
+    /** Has never responded, also not before this node started. */
     UNKNOWN,
     UP,
     /** Was in contact before, and is unreachable now. */

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -70,33 +69,6 @@ public record SeedNodes(List<SeedNode> seeds) {
             }
         }
         return words;
-    }
-
-    /**
-     * Checks that either all nodes or none have an address that leads every machine to itself, such
-     * as a loopback address.
-     *
-     * @param source as for {@link #parse}
-     * @param leadsHere tells whether an entry has such an address
-     * @throws FaultException if only some entries have one
-     */
-    public void requireUnmixed(String source, Predicate<SeedNode> leadsHere) {
-        List<SeedNode> here = seeds.stream().filter(leadsHere).toList();
-        if (here.isEmpty() || here.size() == seeds.size()) {
-            return;
-        }
-        String others =
-                seeds.stream()
-                        .filter(seed -> !here.contains(seed))
-                        .map(SeedNode::toString)
-                        .collect(Collectors.joining(", "));
-        throw wrong(
-                source,
-                here.getFirst().toString(),
-                "an address at which "
-                        + others
-                        + " can reach it, not one that leads each machine to itself; or such"
-                        + " addresses for all nodes, if they run on one machine");
     }
 
     private static FaultException wrong(String where, String text, String expected) {

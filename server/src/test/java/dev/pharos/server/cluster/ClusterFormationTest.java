@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * same one.
  */
 final class ClusterFormationTest {
+    private static final String SEEN = "no leader: as node 10.0.0.1:8848 sees it, ";
     private static final SeedNodes LIST = SeedNodes.parse("10.0.0.1 10.0.0.2", "test", 8848);
 
     @Test
@@ -97,9 +99,9 @@ final class ClusterFormationTest {
         ClusterObservation observation = clusterObservation("a", empty(), other("b", empty()));
 
         assertThat(refusal(observation, new ClusterFormation.Join("c1")))
-                .isEqualTo("no leader: this node joins the cluster c1; try again in a moment");
+                .isEqualTo(SEEN + "this node joins the cluster c1; try again in a moment");
         assertThat(refusal(observation, new ClusterFormation.Found()))
-                .isEqualTo("no leader: this node founds the cluster; try again in a moment");
+                .isEqualTo(SEEN + "this node founds the cluster; try again in a moment");
     }
 
     @Test
@@ -175,9 +177,30 @@ final class ClusterFormationTest {
                                 .fault()
                                 .message())
                 .startsWith(
-                        "no leader: this node cannot reach the leader that others follow:"
+                        SEEN
+                                + "this node cannot reach the leader that others follow:"
                                 + " 10.0.0.3:8848 not reached for 11 s (it does not answer);"
                                 + " 2 of 3 reached, 2 needed; ask another node");
+    }
+
+    @Test
+    void namesAMemberThatHasNotBegunAsStarting() {
+        NodeReport own = following("a", List.of(new NodeId("a"), new NodeId("b")));
+        ClusterStateFile.Content content =
+                ClusterStateFile.Content.BLANK.in(ClusterStateFile.Stage.MEMBER, "c1");
+        Function<NodeReport, String> reason =
+                other ->
+                        NoLeaderReason.determine(
+                                        status(
+                                                clusterObservation("b", own, other("a", other)),
+                                                new ClusterFormation.Join("c1"),
+                                                content))
+                                .fault()
+                                .message();
+
+        assertThat(reason.apply(filled())).startsWith(SEEN + "10.0.0.2:8848 is starting; 2 of 2");
+        assertThat(reason.apply(member(RaftRole.CANDIDATE)))
+                .startsWith(SEEN + "an election is in progress");
     }
 
     private static NodeReport following(String leader, List<NodeId> voters) {
@@ -204,8 +227,9 @@ final class ClusterFormationTest {
     @Test
     void distinguishesNodesWithoutDataFromUnreachableOnes() {
         assertThat(firstIsEmptied("a", "b"))
-                .isEqualTo(
-                        "no leader: 10.0.0.2:8848 has restarted with an empty data folder;"
+                .startsWith(
+                        SEEN
+                                + "10.0.0.2:8848 has restarted with an empty data folder;"
                                 + " 1 of 2 reached, 2 needed; restore the data folders of"
                                 + " these nodes, and restart them");
         assertThat(firstIsEmptied("a", "b", "c"))

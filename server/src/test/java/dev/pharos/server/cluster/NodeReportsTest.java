@@ -96,11 +96,13 @@ final class NodeReportsTest {
     void readsReportsOfEarlierVersions() {
         StateMemoryLimits memory = new StateMemoryLimits(1, 2, 3);
         byte[] now = report(Optional.of(memory)).encode();
-        byte[] withoutTrouble = Arrays.copyOf(now, now.length - Integer.BYTES);
+        byte[] withoutTime = Arrays.copyOf(now, now.length - 1);
+        byte[] withoutTrouble = Arrays.copyOf(withoutTime, withoutTime.length - Integer.BYTES);
         byte[] withoutLevel = Arrays.copyOf(withoutTrouble, withoutTrouble.length - Integer.BYTES);
         byte[] first = Arrays.copyOf(withoutLevel, withoutLevel.length - 3 * Long.BYTES - 1);
 
         assertThat(NodeReport.decode(now)).isEqualTo(report(Optional.of(memory)));
+        assertThat(NodeReport.decode(withoutTime).sentAtMillis()).isEmpty();
         assertThat(NodeReport.decode(withoutTrouble)).isEqualTo(report(Optional.of(memory)));
         assertThat(NodeReport.decode(withoutLevel).memory()).contains(memory);
         assertThat(NodeReport.decode(withoutLevel).level()).isEqualTo(1);

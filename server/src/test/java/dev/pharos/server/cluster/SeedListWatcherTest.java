@@ -147,9 +147,9 @@ final class SeedListWatcherTest {
         assertThat(open(several, 0, List.of("127.0.1.1", "::1")).current().seeds().seeds())
                 .hasSize(3);
         assertThatThrownBy(() -> open(several, 0, List.of("10.0.0.1", "127.0.0.1")))
-                .hasMessageContaining("test: 127.0.0.1:8850 (expected: an address at which host");
+                .hasMessageContaining("test: 127.0.0.1:8850 leads each machine to itself, so host");
         assertThatThrownBy(() -> open(several, 0, List.of()))
-                .hasMessageContaining("an address at which host:8851 can reach it");
+                .hasMessageContaining("host:8851 cannot reach that node");
     }
 
     @Test
@@ -157,9 +157,8 @@ final class SeedListWatcherTest {
         SeedListWatcher.Location twice =
                 new SeedListWatcher.Location.InKey("test", "localhost,host,127.0.0.1");
         assertThatThrownBy(() -> open(twice, 0, List.of("127.0.0.1")))
-                .hasMessage(
-                        "test: host:8848 (expected: each node once; 127.0.0.1:8848 is in"
-                                + " the list too, and is the same node)");
+                .hasMessageStartingWith(
+                        "test: the entries 127.0.0.1:8848, host:8848 lead to one node");
     }
 
     private SeedListWatcher open(

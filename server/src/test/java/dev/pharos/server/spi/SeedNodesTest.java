@@ -88,17 +88,6 @@ final class SeedNodesTest {
     }
 
     @Test
-    void acceptsLoopbackAddressesForAllNodesOrNone() {
-        list("localhost:8850 127.0.0.1:8851 [::1]:8852").requireUnmixed("f", SeedNode::isLoopback);
-        list("10.0.0.1 10.0.0.2").requireUnmixed("f", SeedNode::isLoopback);
-        SeedNodes mixed = list("10.0.0.1:8848 localhost:8851");
-        assertThatThrownBy(() -> mixed.requireUnmixed("f", SeedNode::isLoopback))
-                .hasMessageContaining("127.0.0.1:8851")
-                .hasMessageContaining("10.0.0.1:8848")
-                .hasMessageContaining("such addresses for all nodes");
-    }
-
-    @Test
     void distinguishesHostNamesFromAddresses() {
         assertThat(list("node-1:8848").seeds().getFirst().isDnsName()).isTrue();
         assertThat(list("10.0.0.1:8848").seeds().getFirst().isDnsName()).isFalse();

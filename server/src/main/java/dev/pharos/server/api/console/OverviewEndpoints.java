@@ -119,6 +119,8 @@ public record OverviewEndpoints(
                 json -> {
                     nodes.write(json, view.now());
                     refusals.get().write(json);
+                    view.whyNoLeader()
+                            .ifPresent(reason -> json.text("noLeaderZh", reason.chinese()));
                     json.objects("findings", findings.now(), FindingJson::write);
                 });
     }

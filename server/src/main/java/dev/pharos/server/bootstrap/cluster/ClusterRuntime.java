@@ -4,6 +4,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.replication.NodeIncarnation;
 import dev.pharos.server.bootstrap.folder.ClusterSecretFile;
 import dev.pharos.server.bootstrap.folder.StartCounterFile;
+import dev.pharos.server.cluster.ClusterCheck;
 import dev.pharos.server.cluster.ClusterClients;
 import dev.pharos.server.cluster.ClusterMembership;
 import dev.pharos.server.cluster.ClusterStateFile;
@@ -21,6 +22,7 @@ import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.FindingWatch;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.FormationControl;
 import dev.pharos.server.spi.MemberLevels;
@@ -54,6 +56,7 @@ public final class ClusterRuntime implements AutoCloseable {
     private final ClusterMembership membership;
     private final SeedListWatcher seedWatcher;
     private final Handshake self;
+    private final FindingWatch watch;
     private final NodeIncarnation incarnation;
 
     private ClusterRuntime(
@@ -101,6 +104,7 @@ public final class ClusterRuntime implements AutoCloseable {
                                 () -> onFormed(plan, secretFile),
                                 memory),
                         ClusterMembership.Timing.standard(plan.portOffset()));
+        this.watch = ClusterCheck.watch(runtime, membership, seedWatcher, findings);
         LOG.info(
                 "node={} at={} peers={} list={} source=\"{}\"",
                 id,
@@ -159,7 +163,7 @@ public final class ClusterRuntime implements AutoCloseable {
      * @param stateFile file with the persistent cluster state of this node
      * @param id id of this node
      * @param memory memory limits of this node, and those assumed for older nodes
-     * @param findings receives a warning when the port has no secret
+     * @param findings receives what is wrong with the cluster
      * @throws IOException when the list of nodes, the file or the port cannot be used
      */
     public static ClusterRuntime open(
@@ -307,6 +311,7 @@ public final class ClusterRuntime implements AutoCloseable {
 
     @Override
     public void close() {
+        watch.close();
         membership.close();
         connections.close();
         if (tls.isPresent()) {

@@ -245,6 +245,6 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        refuse(PeerConnector.describe(cause));
+        refuse(PeerConnector.describe(cause).text());
     }
 }

@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.transport;
 
 import dev.pharos.server.cluster.codec.ByteReader;
+import dev.pharos.server.cluster.transport.PeerProblem.Kind;
 import dev.pharos.server.spi.PeerLink;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -29,7 +30,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private long heardNanos;
     private long pingedNanos;
     private boolean awaitsPong;
-    private String problem = "it closed the connection";
+    private PeerProblem problem = PeerProblem.failed("it closed the connection");
 
     OutboundConnection(
             PeerContext peerContext, Handshake self, PeerConnector connector, Channel channel) {
@@ -69,7 +70,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         channel.eventLoop()
                 .execute(
                         () -> {
-                            problem = reason;
+                            problem = PeerProblem.failed(reason);
                             var _ = channel.close();
                         });
     }
@@ -99,7 +100,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
             case ANSWER, FAILURE -> pending.answer(frame);
             case PONG -> handlePong();
             case HELLO, PROOF, PING, MESSAGE, REQUEST ->
-                    end("it sent " + frame.kind + " out of turn");
+                    end(Kind.FAILED, "it sent " + frame.kind + " out of turn");
         }
     }
 
@@ -107,6 +108,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         int version = in.int32();
         if (version != PeerFrame.VERSION) {
             end(
+                    Kind.OTHER_VERSION,
                     "it speaks version "
                             + version
                             + " between nodes, and this node "
@@ -120,9 +122,9 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         ClusterSecret.Transcript transcript =
                 new ClusterSecret.Transcript(nonce, self, theirs, handshake);
         if (self.isSameRun(handshake)) {
-            end("it is this node itself");
+            end(Kind.FAILED, "it is this node itself");
         } else if (!peerContext.secret().accepts(proof, PeerFrame.Kind.WELCOME, transcript)) {
-            end(secretProblem(!proof.isEmpty()));
+            end(Kind.WRONG_SECRET, secretProblem(!proof.isEmpty()));
         } else {
             other = handshake;
             String mine = peerContext.secret().proof(PeerFrame.Kind.PROOF, transcript);
@@ -140,7 +142,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     private void handleAccept(ChannelHandlerContext context) {
         if (other == null) {
-            end("it sent ACCEPT out of turn");
+            end(Kind.FAILED, "it sent ACCEPT out of turn");
             return;
         }
         context.pipeline().get(PeerFrameCodec.class).setAuthenticated();
@@ -150,7 +152,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private void handleRefusal(ByteReader in) {
         String reason = in.text();
         in.optional(Handshake::read).ifPresent(connector::updateHandshake);
-        end(reason);
+        end(PeerProblem.ofRefusal(reason));
     }
 
     /** Sends pings, and closes the connection when the other end has been silent for too long. */
@@ -161,7 +163,11 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         pending.expire();
         long quietNanos = peerContext.runtime().nanos() - heardNanos;
         if (quietNanos > peerContext.settings().timeout().toNanos()) {
-            end("it has been silent for " + peerContext.settings().timeout().toMillis() + " ms");
+            end(
+                    Kind.SILENT,
+                    "it has been silent for "
+                            + peerContext.settings().timeout().toMillis()
+                            + " ms");
             return;
         }
         long now = peerContext.runtime().nanos();
@@ -188,7 +194,11 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         var _ = channel.writeAndFlush(frame, channel.voidPromise());
     }
 
-    private void end(String reason) {
+    private void end(Kind kind, String reason) {
+        end(new PeerProblem(kind, reason));
+    }
+
+    private void end(PeerProblem reason) {
         problem = reason;
         var _ = channel.close();
     }

@@ -50,6 +50,7 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     private final List<ReachabilityListener> reachabilityListeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> statusListeners = new CopyOnWriteArrayList<>();
     private volatile Handshake self;
+    private volatile boolean closed;
 
     private PeerConnections(NodeRuntime runtime, PeerSettings settings, Handshake self)
             throws IOException {
@@ -115,7 +116,7 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
                                 return gone;
                             });
             for (PeerTarget target : targets) {
-                if (!connectors.containsKey(target)) {
+                if (!closed && !connectors.containsKey(target)) {
                     PeerConnector connector =
                             new PeerConnector(
                                     target, context, loops.next(), bootstrap, connectedRoutes);
@@ -245,6 +246,7 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     /** Closes all connections. Blocks for a moment. */
     @Override
     public void close() {
+        closed = true; // a round of the membership may still set targets
         setTargets(List.of());
         listener.close();
         loops.shutdownGracefully(0, CLOSING_MAX.toMillis(), TimeUnit.MILLISECONDS)

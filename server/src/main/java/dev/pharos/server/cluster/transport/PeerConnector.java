@@ -1,15 +1,18 @@
 package dev.pharos.server.cluster.transport;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.transport.PeerProblem.Kind;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.tls.TlsPort;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
+import io.netty.handler.codec.CorruptedFrameException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
@@ -201,7 +204,10 @@ final class PeerConnector {
         addresses = found;
         if (found.isEmpty()) {
             isAbsent = true;
-            failed("its host name " + target.entry().host() + " cannot be resolved");
+            failed(
+                    new PeerProblem(
+                            Kind.UNRESOLVED,
+                            "its host name " + target.entry().host() + " cannot be resolved"));
             return;
         }
         InetSocketAddress socket = new InetSocketAddress(found.getFirst(), target.peerPort());
@@ -265,7 +271,7 @@ final class PeerConnector {
         routes.opened(node, outboundConnection);
     }
 
-    void lost(OutboundConnection outboundConnection, String problem) {
+    void lost(OutboundConnection outboundConnection, PeerProblem problem) {
         if (outboundConnection.equals(current)) {
             current = null;
         }
@@ -276,11 +282,10 @@ final class PeerConnector {
         failed(problem);
     }
 
-    private void failed(String problem) {
+    private void failed(PeerProblem problem) {
         PeerStatus now = status;
         long since = now.reached() ? context.runtime().steadyMillis() : now.sinceMillis();
-        updateStatus(
-                new PeerStatus(target, now.handshake(), false, since, PeerProblem.failed(problem)));
+        updateStatus(new PeerStatus(target, now.handshake(), false, since, problem));
         if (!closed) {
             waiting = true;
             retry = context.runtime().after(nextPause(), loop, this::resolve);
@@ -305,18 +310,25 @@ final class PeerConnector {
         }
     }
 
-    /** Returns a phrase that says what is wrong with a connection. */
-    static String describe(Throwable cause) {
+    /** Returns what is wrong with a connection. */
+    static PeerProblem describe(Throwable cause) {
         String message = String.valueOf(cause.getMessage());
         if (message.toLowerCase(Locale.ROOT).contains("connection refused")) {
-            return "connection refused";
+            return new PeerProblem(Kind.REFUSED, "connection refused");
         }
-        if (cause instanceof ConnectException && message.contains("timed out")) {
-            return "it does not answer";
+        if (cause instanceof NoRouteToHostException
+                || (cause instanceof ConnectException && message.contains("timed out"))) {
+            return new PeerProblem(Kind.SILENT, "it does not answer");
         }
         if (cause.getCause() instanceof SSLException) {
-            return TlsPort.describe(cause);
+            return PeerProblem.failed(TlsPort.describe(cause));
         }
-        return cause instanceof UnknownHostException ? "its host name cannot be resolved" : message;
+        if (cause instanceof CorruptedFrameException
+                && !message.equals(PeerFrameCodec.SPEAKS_TLS)) {
+            return new PeerProblem(Kind.NOT_A_NODE, message);
+        }
+        return cause instanceof UnknownHostException
+                ? new PeerProblem(Kind.UNRESOLVED, "its host name cannot be resolved")
+                : PeerProblem.failed(message);
     }
 }

@@ -10,6 +10,9 @@ import java.util.Set;
 
 /** Binary format of frames: length of the rest, head, body. */
 final class PeerFrameCodec extends ByteToMessageCodec<PeerFrame> {
+    static final String SPEAKS_TLS =
+            "it speaks TLS, and this node does not (key nacos.remote.peer.rpc.tls.enableTls)";
+
     /** First four letters of an HTTP response. */
     private static final int HTTP = 0x48545450;
 
@@ -46,9 +49,7 @@ final class PeerFrameCodec extends ByteToMessageCodec<PeerFrame> {
                     "that port speaks HTTP, so it is not the port for nodes");
         }
         if (TLS.contains(length >>> 16)) {
-            throw new CorruptedFrameException(
-                    "it speaks TLS, and this node does not (key"
-                            + " nacos.remote.peer.rpc.tls.enableTls)");
+            throw new CorruptedFrameException(SPEAKS_TLS);
         }
         if (length < PeerFrame.HEAD_BYTES || length > PeerFrame.HEAD_BYTES + bodyMax) {
             throw new CorruptedFrameException(

@@ -1,5 +1,8 @@
 package dev.pharos.server.cluster.transport;
 
+import dev.pharos.server.spi.Phrase;
+import java.util.Map;
+
 /**
  * Reason why a target is not reached.
  *
@@ -10,16 +13,72 @@ public record PeerProblem(Kind kind, String text) {
     public static final PeerProblem UNTRIED =
             new PeerProblem(Kind.UNTRIED, "it has not been tried yet");
 
+    /** Words by which refusals are told apart. */
+    private static final Map<String, Kind> REFUSALS =
+            Map.of(
+                    "the secret is not that",
+                    Kind.WRONG_SECRET,
+                    "speaks version",
+                    Kind.OTHER_VERSION,
+                    "belongs to the cluster",
+                    Kind.OTHER_CLUSTER,
+                    "goes by the node id",
+                    Kind.COPIED,
+                    "is not in the list",
+                    Kind.NOT_LISTED);
+
     /** Kinds that callers tell apart. */
     public enum Kind {
         NONE,
         UNTRIED,
+        /** Nothing listens. */
+        REFUSED,
+        SILENT,
+        UNRESOLVED,
+        NOT_A_NODE,
+        WRONG_SECRET,
+        OTHER_VERSION,
+        OTHER_CLUSTER,
+        /** Another process has the id of this node. */
+        COPIED,
+        /** The target does not expect a node at the address of this one. */
+        NOT_LISTED,
         FAILED
     }
 
-    /** Returns the problem of an attempt that has failed. */
+    /** Returns the problem of an attempt that has failed for a reason without a kind of its own. */
     public static PeerProblem failed(String text) {
         return new PeerProblem(Kind.FAILED, text);
+    }
+
+    /** Returns the problem that a refusal describes. Nodes of all releases send only its text. */
+    static PeerProblem ofRefusal(String text) {
+        Kind kind =
+                REFUSALS.entrySet().stream()
+                        .filter(one -> text.contains(one.getKey()))
+                        .map(Map.Entry::getValue)
+                        .findAny()
+                        .orElse(Kind.FAILED);
+        return new PeerProblem(kind, text);
+    }
+
+    /** Returns the text in both languages. */
+    public Phrase phrase() {
+        return new Phrase(
+                text,
+                switch (kind) {
+                    case UNTRIED -> "尚未尝试连接";
+                    case REFUSED -> "连接被拒绝";
+                    case SILENT -> "没有响应";
+                    case UNRESOLVED -> "无法解析主机名";
+                    case NOT_A_NODE -> "应答的是其他程序";
+                    case WRONG_SECRET -> "密钥不同";
+                    case OTHER_VERSION -> "版本不兼容";
+                    case OTHER_CLUSTER -> "属于另一个集群";
+                    case COPIED -> "节点 ID 重复";
+                    case NOT_LISTED -> "其列表中没有本节点";
+                    case NONE, FAILED -> text;
+                });
     }
 
     @Override
