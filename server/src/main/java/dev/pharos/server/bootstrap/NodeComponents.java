@@ -99,7 +99,8 @@ public record NodeComponents(
                         cluster.map(
                                 one ->
                                         new ChangeHints(
-                                                one.link(), () -> one.view().now().otherIds())));
+                                                one.link(), () -> one.view().now().otherIds())),
+                        cluster.map(one -> one.self().address()));
         return with(() -> MysqlStorage.open(storageFactory, options));
     }
 

@@ -62,6 +62,20 @@ final class MysqlClusterFaultIT {
                     publish(nodes.get(2), "d" + i, "from " + i);
                 }
                 awaitAll(nodes.get(2));
+
+                server.kill();
+                try (Curl curl = new Curl(nodes.get(2).address())) {
+                    await().untilAsserted(
+                                    () ->
+                                            assertThat(
+                                                            curl.ask(
+                                                                    "POST", CONFIGS, "dataId", "d",
+                                                                    "group", "g", "content", "x"))
+                                                    .contains(
+                                                            "node "
+                                                                    + nodes.get(2).address()
+                                                                    + ": the database"));
+                }
             }
         }
     }

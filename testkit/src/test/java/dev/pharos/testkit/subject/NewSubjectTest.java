@@ -231,6 +231,7 @@ final class NewSubjectTest {
                 ConflictPolicy.STOP,
                 Optional.empty(),
                 new FindingRegistry(),
+                Optional.empty(),
                 Optional.empty());
     }
 }

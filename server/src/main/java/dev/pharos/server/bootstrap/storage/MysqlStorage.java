@@ -12,6 +12,7 @@ import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NacosAccounts;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.StateMachines;
@@ -51,6 +52,7 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
      * @param restore backup that the database has not got yet
      * @param findings receives what an operator should know about the database
      * @param hints messages about changes; absent if there are no other nodes
+     * @param node address of this node; absent if there are no other nodes
      */
     public record Options(
             MysqlSettings mysql,
@@ -61,12 +63,16 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
             ConflictPolicy policy,
             Optional<PendingRestore> restore,
             Findings findings,
-            Optional<ChangeHints> hints) {}
+            Optional<ChangeHints> hints,
+            Optional<NodeAddress> node) {}
 
     /** Opens the storage in the data folder, and the history in the database. */
     public static MysqlStorage open(DurableStorage.Factory disk, Options options)
             throws IOException {
-        return new MysqlStorage(disk.open(), new MysqlHistoryStore(options.mysql()), options);
+        return new MysqlStorage(
+                disk.open(),
+                new MysqlHistoryStore(options.mysql(), new NamedRefusals(options.node())::name),
+                options);
     }
 
     /** Returns the settings of the storage, and logs what has no meaning. */
@@ -146,17 +152,18 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
             throw e;
         }
         DurableLog services = started.orElseThrow();
-        state.configs().setCatchUpStatus(configs);
+        NamedRefusals named = new NamedRefusals(options.node());
+        state.configs().setCatchUpStatus(named.of(configs));
         RoutingCommandLog all = new RoutingCommandLog(services.commands(), configs);
         return new DurableLog(
-                all,
-                all.ofConfigs(),
+                named.of(all),
+                named.of(all.ofConfigs()),
                 services.commands(),
                 new MysqlBackup(runtime, all, state, historyStore, subjects()),
                 services.raft(),
                 services.health(),
                 services.status(),
-                () -> configs.refusal().or(services.refusal()),
+                () -> configs.refusal().map(named::name).or(services.refusal()),
                 Optional.of(accounts),
                 Optional.of(configs.recovery()));
     }

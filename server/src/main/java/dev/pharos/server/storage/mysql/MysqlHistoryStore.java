@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,11 +20,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MysqlHistoryStore implements ConfigHistoryStore {
     private final MysqlSettings settings;
+    private final UnaryOperator<Fault> named;
     private final Map<Integer, HikariDataSource> pools = new HashMap<>();
     private volatile int current;
     private @Nullable HistoryTable table;
 
-    public MysqlHistoryStore(MysqlSettings settings) {
+    /** Creates a store whose refusals pass through {@code named}. */
+    public MysqlHistoryStore(MysqlSettings settings, UnaryOperator<Fault> named) {
+        this.named = named;
         this.settings = settings;
     }
 
@@ -61,9 +65,10 @@ public final class MysqlHistoryStore implements ConfigHistoryStore {
             return query.run(table(session), session);
         } catch (SQLException e) {
             throw new FaultException(
-                    new Fault.Unavailable(
-                            "the database cannot be read: " + SqlFailures.message(e),
-                            "former versions are only there; try again later"));
+                    named.apply(
+                            new Fault.Unavailable(
+                                    "the database cannot be read: " + SqlFailures.message(e),
+                                    "former versions are only there; try again later")));
         }
     }
 
