@@ -438,7 +438,9 @@ settings_of_jvm() {
 run_cli() {
     cli_lib=$1
     shift
-    [ "${1:-}" != settings ] || of_jvm=$(settings_of_jvm)
+    case ${1:-} in
+        settings | doctor) of_jvm=$(settings_of_jvm) ;;
+    esac
     run_java "$cli_lib" cli "$(memory_flags) -XX:+UseSerialGC -XX:TieredStopAtLevel=1
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${of_jvm:-}" \
         "-Dnacos.home=$NODE_HOME" dev.pharos.server.cli.CliMain "$@"

@@ -1,9 +1,12 @@
 package dev.pharos.server.bootstrap;
 
 import dev.pharos.server.api.net.TcpListener;
+import dev.pharos.server.diagnosis.PortOwner;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.Findings.Finding;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -70,6 +73,22 @@ record ListenPorts(String address, int http, int grpc) {
         }
         String above = ": the gRPC port is " + (grpc - http) + " above it";
         return TcpListener.refused(grpcSocket(), KEY + above, cause);
+    }
+
+    /** Returns a finding if another process listens at an address. {@code key} sets its port. */
+    static Optional<Finding> taken(InetSocketAddress address, Object key) {
+        int port = address.getPort();
+        return refusal(address)
+                .filter(ListenPorts::isTaken)
+                .map(
+                        _ ->
+                                FindingKind.PORT_TAKEN.at(
+                                        "port " + port, port, PortOwner.describe(port), key));
+    }
+
+    /** Java has one type for all failures to bind, and the native transport has none. */
+    static boolean isTaken(Throwable failure) {
+        return String.valueOf(failure.getMessage()).contains(" in use");
     }
 
     private static Optional<IOException> refusal(InetSocketAddress address) {

@@ -99,7 +99,7 @@ public final class Main {
             String line = "pharos: " + LogText.escape(reason(e));
             System.err.println(line);
             // If the folder is taken, the report file belongs to the running node.
-            if (!(e instanceof DataFolder.TakenException)) {
+            if (!DataFolder.isTaken(e)) {
                 start.report().ifPresent(file -> report(Path.of(file), line));
             }
             return CANNOT_START;

@@ -14,6 +14,7 @@ import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.FindingException;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.storage.mysql.ConflictPolicy;
@@ -22,8 +23,10 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,12 +60,13 @@ final class NodeRunner implements AutoCloseable {
             closing.push(logs::close);
             closing.push(() -> LOG.info("stopped pid={}", ProcessHandle.current().pid()));
             logIgnoredSettings(loaded);
-            OpenFileLimit.ofThisProcess().warning().ifPresent(LOG::warn);
+
             SystemRuntime runtime = new SystemRuntime(broken);
             closing.push(runtime::close);
             runtime.tasks()
                     .execute(() -> HostAddressDetector.warning(settings).ifPresent(LOG::warn));
             Findings findings = new FindingRegistry();
+            OpenFileLimit.ofThisProcess().finding().ifPresent(findings::report);
             new TlsPorts(settings).reportPlainText(findings);
             StoreGuard store = new StoreGuard(loaded, folder, findings);
             LoadedSettings decided = store.decide();
@@ -90,9 +94,20 @@ final class NodeRunner implements AutoCloseable {
         } catch (IOException | SettingException e) {
             LOG.info("cannot start: {}", e.getMessage()); // Main prints it to standard error
             closeAll();
+            if (isPortTaken(e)) { // this node has released its own ports by now
+                List<Findings.Finding> taken = StartCheck.takenPorts(settings);
+                if (!taken.isEmpty()) {
+                    throw new FindingException(taken.getFirst());
+                }
+            }
             throw e;
         }
         LOG.info("ready version={} {}", Banner.version(), banner.addresses());
+    }
+
+    private static boolean isPortTaken(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(ListenPorts::isTaken);
     }
 
     /**

@@ -1,6 +1,8 @@
 package dev.pharos.server.bootstrap;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.Findings.Finding;
 import java.lang.management.ManagementFactory;
 import java.lang.management.OperatingSystemMXBean;
 import java.util.Optional;
@@ -21,16 +23,10 @@ public record OpenFileLimit(long max) {
                         : Long.MAX_VALUE);
     }
 
-    /** Returns a warning that names the setting to change; empty when the limit is high enough. */
-    public Optional<String> warning() {
+    /** Returns the finding of a low limit. */
+    public Optional<Finding> finding() {
         return max >= RECOMMENDED
                 ? Optional.empty()
-                : Optional.of(
-                        "low limit of open files: this process may open "
-                                + max
-                                + " files and connections, and each client takes one (expected: at"
-                                + " least "
-                                + RECOMMENDED
-                                + "; ulimit -n 65536 before the start, or LimitNOFILE of systemd)");
+                : Optional.of(FindingKind.FEW_OPEN_FILES.at("ulimit -n", max, RECOMMENDED));
     }
 }

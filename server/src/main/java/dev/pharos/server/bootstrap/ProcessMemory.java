@@ -3,6 +3,8 @@ package dev.pharos.server.bootstrap;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.VMOption;
+import dev.pharos.server.spi.FindingException;
+import dev.pharos.server.spi.FindingKind;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 
@@ -45,22 +47,13 @@ public record ProcessMemory(long heapMax, long limit, boolean isHeapSet) {
      */
     public void require() throws IOException {
         if (heapMax < HEAP_MIN) {
-            throw new IOException(
-                    "too little memory: the maximum heap is "
-                            + (heapMax >> MEGA)
-                            + " MB (expected: at least "
-                            + (HEAP_MIN >> MEGA)
-                            + " MB; JVM_XMX, or -Xmx in JAVA_OPT)");
+            throw new FindingException(
+                    FindingKind.HEAP_TOO_SMALL.at("heap", heapMax >> MEGA, HEAP_MIN >> MEGA));
         }
         if (limit < heapMax + OUTSIDE_HEAP) {
-            throw new IOException(
-                    "too little memory: this machine or container has "
-                            + (limit >> MEGA)
-                            + " MB, and the heap may take "
-                            + (heapMax >> MEGA)
-                            + " MB of it (expected: at least "
-                            + (OUTSIDE_HEAP >> MEGA)
-                            + " MB besides the heap; add memory, or lower JVM_XMX)");
+            throw new FindingException(
+                    FindingKind.HEAP_TOO_LARGE.at(
+                            "heap", limit >> MEGA, heapMax >> MEGA, OUTSIDE_HEAP >> MEGA));
         }
     }
 }

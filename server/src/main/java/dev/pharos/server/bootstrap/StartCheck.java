@@ -2,16 +2,23 @@ package dev.pharos.server.bootstrap;
 
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.cluster.MembershipPlan;
+import dev.pharos.server.bootstrap.cluster.PeerBinding;
 import dev.pharos.server.bootstrap.storage.MysqlStorage;
 import dev.pharos.server.cluster.SeedList;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.Findings.Finding;
 import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.Phrase;
+import dev.pharos.server.spi.SeedNode;
 import dev.pharos.server.storage.mysql.MysqlSettings;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,6 +31,11 @@ public final class StartCheck {
      * @param seedList nodes of its cluster; absent for a standalone node
      */
     public record Checked(LoadedSettings loaded, Optional<SeedList> seedList) {}
+
+    private static final Phrase MOVES =
+            new Phrase(
+                    "{key} (now {port}), which the gRPC port follows",
+                    "{key}（当前为 {port}，gRPC 端口随之变化）");
 
     private StartCheck() {}
 
@@ -70,6 +82,47 @@ public final class StartCheck {
                 settings.of(SettingKeys.STANDALONE)
                         ? Optional.empty()
                         : Optional.of(ClusterRuntime.readSeedList(plan(settings))));
+    }
+
+    /** Returns a finding for each port of a node that another process has. */
+    public static List<Finding> takenPorts(Settings settings) throws IOException, SettingException {
+        ListenPorts ports = ListenPorts.of(settings);
+        List<Finding> all = new ArrayList<>();
+        ListenPorts.taken(ports.httpSocket(), SettingKeys.PORT).ifPresent(all::add);
+        ListenPorts.taken(ports.grpcSocket(), MOVES.with(SettingKeys.PORT, ports.http()))
+                .ifPresent(all::add);
+        if (!settings.of(SettingKeys.STANDALONE)) {
+            MembershipPlan plan = plan(settings);
+            InetSocketAddress peers =
+                    PeerBinding.of(
+                                    plan,
+                                    ClusterRuntime.readSeedList(plan).seeds(),
+                                    plan.announced())
+                            .bind();
+            ListenPorts.taken(peers, SettingKeys.PEER_PORT_OFFSET).ifPresent(all::add);
+        }
+        return all;
+    }
+
+    /**
+     * Returns the mistakes in a list that show without asking its nodes. Blocks for name lookups.
+     */
+    public static List<Finding> listMistakes(Settings settings, SeedList list)
+            throws SettingException {
+        List<Finding> all = new ArrayList<>();
+        List<SeedNode> seeds = list.seeds().seeds();
+        seeds.stream()
+                .filter(seed -> ClusterRuntime.addresses(seed.address().host()).isEmpty())
+                .map(FindingKind.ENTRY_UNRESOLVED::at)
+                .forEach(all::add);
+        NodeAddress own = plan(settings).announced();
+        if (list.dnsName().isEmpty() && PeerBinding.findEntry(list.seeds(), own).isEmpty()) {
+            all.add(FindingKind.NODE_NOT_LISTED.at(list.source(), own));
+        }
+        if (list.dnsName().isEmpty() && seeds.size() % 2 == 0) {
+            all.add(FindingKind.EVEN_MEMBERS.at(list.source(), seeds.size(), seeds.size() - 1));
+        }
+        return all;
     }
 
     /** Checks ports and memory. Runs before a start changes any file. */

@@ -7,6 +7,7 @@ import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.spi.BackupSource.Backup;
+import dev.pharos.server.spi.FindingException;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.storage.mysql.ConflictPolicy;
 import java.io.IOException;
@@ -114,7 +115,10 @@ final class BackupCli implements Callable<Integer> {
         }
         try (DataFolder folder = DataFolder.open(target.data())) {
             return read(folder, part);
-        } catch (DataFolder.TakenException _) {
+        } catch (FindingException e) {
+            if (!DataFolder.isTaken(e)) {
+                throw e;
+            }
             target.node().download(PATH, part);
             return OptionalLong.empty();
         }

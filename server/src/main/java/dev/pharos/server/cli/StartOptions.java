@@ -1,9 +1,11 @@
 package dev.pharos.server.cli;
 
 import dev.pharos.server.bootstrap.StartCheck;
+import dev.pharos.server.bootstrap.folder.DataFolder;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +55,29 @@ final class StartOptions {
     /** Reads and checks the settings as a start does. */
     StartCheck.Checked check() throws IOException, SettingException {
         return StartCheck.run(flags(), home);
+    }
+
+    /** Returns the data folder that a start with these options uses. */
+    Path dataOfStart() {
+        boolean isUsualHome = home.equals(Path.of(System.getProperty(LoadedSettings.HOME, "")));
+        return (isUsualHome ? data() : data.orElse(home.resolve("data"))).toAbsolutePath();
+    }
+
+    /**
+     * Like {@link #check}. Settings that do not fit a cluster count as those of a standalone node,
+     * unless the mode is given, or the data folder has been in a cluster.
+     */
+    StartCheck.Checked checkInLikelyMode() throws IOException, SettingException {
+        try {
+            return check();
+        } catch (SettingException e) {
+            if (mode.isPresent() || Files.exists(dataOfStart().resolve(DataFolder.CLUSTER_STATE))) {
+                throw e;
+            }
+            List<String> flags = flags();
+            flags.addAll(List.of("-m", "standalone"));
+            return StartCheck.run(flags, home);
+        }
     }
 
     /**

@@ -125,7 +125,7 @@ final class StatusCli implements Callable<Integer> {
         return !response.isSuccess() ? List.of() : findings(Json.parse(response.body()));
     }
 
-    private static List<JsonObject> findings(JsonObject health) {
+    static List<JsonObject> findings(JsonObject health) {
         return health.object("components")
                 .flatMap(parts -> parts.object("findings"))
                 .flatMap(part -> part.object("details"))

@@ -31,6 +31,20 @@ public final class TargetNode {
 
     @Mixin private TlsOptions tls = new TlsOptions();
 
+    /** Selects the node of this folder, until the options are parsed. */
+    public TargetNode() {}
+
+    /** Selects the node of a data folder. */
+    TargetNode(Path data) {
+        this.data = data;
+    }
+
+    /** Selects a node by its address. */
+    TargetNode(String server, TlsOptions tls) {
+        this.server = server;
+        this.tls = tls;
+    }
+
     /**
      * Returns a client for the selected node. It is logged in: as the owner of the data folder, or
      * with PHAROS_USER and PHAROS_PASSWORD.
@@ -50,7 +64,8 @@ public final class TargetNode {
         return Optional.ofNullable(System.getenv(name)).filter(value -> !value.isEmpty());
     }
 
-    private NodeClient client() throws IOException {
+    /** Returns a client that does not log in with a password. */
+    NodeClient client() throws IOException {
         if (isNamed()) {
             Optional<ClientTls> certificates = tls.read();
             boolean isEncrypted = certificates.isPresent() && !server.contains("://");

@@ -40,7 +40,8 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
                 requireUnmixed(seeds, source);
             }
         } catch (FaultException e) {
-            throw new IOException(e.getMessage(), e);
+            throw new FindingException(
+                    FindingKind.LIST_UNUSABLE.at(source, String.valueOf(e.getMessage())));
         }
         SeedNode first = seeds.seeds().getFirst();
         return seeds.seeds().size() == 1 && first.isDnsName()

@@ -1,6 +1,7 @@
 package dev.pharos.server.metrics;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /** Duration of the current or latest write of the log. Thread: one writes, any reads. */
 public final class WriteTimer {
@@ -8,6 +9,7 @@ public final class WriteTimer {
     private volatile long beganNanos;
     private volatile long tookNanos;
     private volatile boolean isWriting;
+    private volatile Optional<String> failure = Optional.empty();
 
     /**
      * The latest write.
@@ -37,5 +39,15 @@ public final class WriteTimer {
         return isWriting
                 ? new Write(number, Duration.ofNanos(System.nanoTime() - beganNanos), false)
                 : new Write(number, Duration.ofNanos(tookNanos), true);
+    }
+
+    /** Records that the log takes no more writes, because its disk has failed. Thread: any. */
+    public void fail(String cause) {
+        failure = Optional.of(cause);
+    }
+
+    /** Returns why the log has failed; empty if it has not. */
+    public Optional<String> failure() {
+        return failure;
     }
 }

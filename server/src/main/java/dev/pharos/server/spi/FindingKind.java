@@ -252,6 +252,22 @@ public enum FindingKind {
             "请恢复这些节点的数据目录并重启。如果已无法恢复，请停止所有节点，在本节点执行 `pharos backup last.backup` 和 `pharos"
                     + " restore last.backup --force --keep-database`，清空其他节点的数据目录，然后全部启动"),
 
+    // The ports of a node, from a client's side.
+    HTTP_UNREACHABLE(
+            "http-unreachable",
+            "no node answers over HTTP at {place}: {reason}",
+            "{place} 上没有节点通过 HTTP 应答：{reason}",
+            "check the address, start the node, or open this port in the firewalls and"
+                    + " proxies on the way",
+            "请检查地址、启动节点，或在途经的防火墙和代理上开放此端口"),
+    GRPC_UNREACHABLE(
+            "grpc-unreachable",
+            "no node answers over gRPC at {place}, which clients 2.x and 3.x need: {reason}",
+            "{place} 上没有节点通过 gRPC 应答，而 2.x 和 3.x 客户端需要此端口：{reason}",
+            "open this port beside the HTTP port in firewalls and containers, and let proxies"
+                    + " pass it on as TCP (deploy/nginx.conf)",
+            "请在防火墙和容器中与 HTTP 端口一起开放此端口，并让代理以 TCP 方式转发（deploy/nginx.conf）"),
+
     // Security.
     CERTIFICATE_NOT_YET_VALID(
             "certificate-expires",
@@ -385,6 +401,90 @@ public enum FindingKind {
             "这些版本以可导入的 zip 文件保存在数据目录的 set-aside 中；此提示一天后消失，日志中仍有记录"),
 
     // The node and its machine.
+    SETTINGS_UNUSABLE(
+            "settings-unusable",
+            "{reason}",
+            "设置无法使用：{reason}",
+            "correct the setting; if the node is started with options, give `pharos doctor`"
+                    + " the same ones",
+            "请修正该设置；如果启动节点时带有选项，请为 `pharos doctor` 提供相同的选项"),
+    PORT_TAKEN(
+            "port-taken",
+            "port {port} is taken by {owner}",
+            "端口 {port} 已被{owner}占用",
+            "end that program, or choose another port with {key}",
+            "请结束该程序，或通过 {key} 改用其他端口"),
+    FOLDER_LOCKED(
+            "folder-locked",
+            "a node already runs on the data folder {place}: {owner}",
+            "数据目录 {place} 上已有节点在运行：{owner}",
+            "stop it, or give this one another folder with --data, or with --home of startup.sh",
+            "请停止它，或通过 --data（或 startup.sh 的 --home）为本节点指定其他目录"),
+    NODE_SILENT(
+            "folder-locked",
+            "a process holds the data folder {place}, and does not answer as a node: {owner}",
+            "有进程占用着数据目录 {place}，但没有作为节点应答：{owner}",
+            "wait if it is starting, or is a backup or a restore; else end that process, and"
+                    + " start the node again",
+            "如果它正在启动、备份或恢复，请等待；否则请结束该进程并重新启动节点"),
+    FOLDER_NOT_WRITABLE(
+            "folder-not-writable",
+            "the data folder {place} cannot be written: {reason}",
+            "数据目录 {place} 无法写入：{reason}",
+            "make it a folder that this user can write to; or select another with --data, or"
+                    + " with --home of startup.sh",
+            "请让当前用户可以写入该目录；或通过 --data（或 startup.sh 的 --home）选择其他目录"),
+    DISK_NEARLY_FULL(
+            "disk-nearly-full",
+            "the disk of {place} has less than {size} MB left; durable writes are refused"
+                    + " when it is full",
+            "{place} 所在磁盘的剩余空间不足 {size} MB；写满后将拒绝持久化写入",
+            "make room on that disk, but remove no file of the data folder",
+            "请清理该磁盘，但不要删除数据目录中的文件"),
+    DISK_FULL(
+            "disk-full",
+            "the disk of {place} is full, so durable writes are refused",
+            "{place} 所在磁盘已满，持久化写入被拒绝",
+            "make room on that disk, but remove no file of the data folder; no restart is needed",
+            "请清理该磁盘，但不要删除数据目录中的文件；无需重启"),
+    DISK_SLOW(
+            "disk-slow",
+            "the disk is very slow: a write of the log took {millis} ms or more",
+            "磁盘非常慢：一次日志写入耗时至少 {millis} 毫秒",
+            "find out what else uses the disk, or move the data folder to a faster one",
+            "请检查还有什么在使用该磁盘，或将数据目录移到更快的磁盘"),
+    DISK_FAILED(
+            "disk-failed",
+            "the log cannot be written: {reason}",
+            "日志无法写入：{reason}",
+            "repair the disk of the data folder, then start this node again",
+            "请修复数据目录所在的磁盘，然后重启本节点"),
+    WRITES_REFUSED(
+            "writes-refused",
+            "{reason}",
+            "本节点拒绝持久化写入：{reason}",
+            "remove that cause; the log of the node has the details",
+            "请排除上述原因；详情见节点的日志"),
+    HEAP_TOO_SMALL(
+            "too-little-memory",
+            "too little memory: the maximum heap is {heap} MB",
+            "内存不足：最大堆只有 {heap} MB",
+            "give it at least {least} MB, with JVM_XMX, or -Xmx in JAVA_OPT",
+            "请通过 JVM_XMX 或 JAVA_OPT 中的 -Xmx 将其设为至少 {least} MB"),
+    HEAP_TOO_LARGE(
+            "too-little-memory",
+            "too little memory: this machine or container has {limit} MB, and the heap may"
+                    + " take {heap} MB of it",
+            "内存不足：本机或容器共有 {limit} MB，而堆最多可占用 {heap} MB",
+            "add memory, or lower JVM_XMX, so that {rest} MB remain besides the heap",
+            "请增加内存或调低 JVM_XMX，使堆以外至少剩余 {rest} MB"),
+    FEW_OPEN_FILES(
+            "too-few-open-files",
+            "this process may open {count} files and connections, and each client takes one",
+            "本进程最多可打开 {count} 个文件和连接，而每个客户端需要一个",
+            "allow at least {least}: as root, run `ulimit -n 65536` before the start, or set"
+                    + " LimitNOFILE of systemd",
+            "请至少允许 {least} 个：以 root 身份在启动前执行 `ulimit -n 65536`，或设置 systemd 的 LimitNOFILE"),
     MEMORY_NEARLY_FULL(
             "memory-nearly-full",
             "more than {percent} % of the {size} for them are in use ({key}); changes that do"

@@ -17,9 +17,8 @@ final class ProcessMemoryTest {
     @Test
     void refusesAHeapThatIsTooSmall() {
         assertThatThrownBy(() -> new ProcessMemory(16 * MEGA, 512 * MEGA, true).require())
-                .hasMessage(
-                        "too little memory: the maximum heap is 16 MB (expected: at least 40 MB;"
-                                + " JVM_XMX, or -Xmx in JAVA_OPT)");
+                .hasMessageStartingWith("too little memory: the maximum heap is 16 MB")
+                .hasMessageContaining("at least 40 MB, with JVM_XMX");
     }
 
     @Test

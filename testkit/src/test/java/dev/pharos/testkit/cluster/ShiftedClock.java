@@ -33,7 +33,7 @@ public final class ShiftedClock {
      *
      * @param folder for the agent's jar
      */
-    static List<String> flags(Duration ahead, Path folder) {
+    public static List<String> flags(Duration ahead, Path folder) {
         Path jar =
                 AgentJar.write(
                         folder.resolve("shifted-clock.jar"), ShiftedClock.class, Shift.class);

@@ -43,7 +43,7 @@ final class DiskSpaceGuardFaultIT {
 
             disk.makeRoom();
             awaitWrites(calls);
-            assertThat(calls.get("/actuator/health")).isEqualTo("{\"status\":\"UP\"}");
+            await().until(() -> calls.get("/actuator/health").equals("{\"status\":\"UP\"}"));
             assertThat(calls.get("/v1/console/health/readiness")).isEqualTo("OK");
             assertThat(calls.get("/v1/cs/health")).isEqualTo("UP");
             assertThat(calls.get("/actuator/prometheus"))

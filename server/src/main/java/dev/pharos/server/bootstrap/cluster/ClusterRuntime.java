@@ -224,7 +224,8 @@ public final class ClusterRuntime implements AutoCloseable {
         return new SeedListReader(plan.lists(), ClusterRuntime::addresses).read();
     }
 
-    private static List<String> addresses(String name) {
+    /** Returns the addresses of a name; none if it is unknown. Blocks. */
+    public static List<String> addresses(String name) {
         try {
             return Arrays.stream(InetAddress.getAllByName(name))
                     .map(InetAddress::getHostAddress)

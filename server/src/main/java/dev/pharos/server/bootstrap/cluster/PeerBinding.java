@@ -24,20 +24,26 @@ public record PeerBinding(NodeAddress address, InetSocketAddress bind) {
      *
      * @param announced announced address, used when the list has no entry
      */
-    static PeerBinding of(MembershipPlan plan, SeedNodes seeds, NodeAddress announced) {
-        Optional<SeedNode> line =
-                seeds.find(announced)
-                        .or(
-                                () ->
-                                        seeds.seeds().stream()
-                                                .filter(e -> e.address().port() == announced.port())
-                                                .filter(e -> isHere(e.address().host()))
-                                                .findFirst());
+    public static PeerBinding of(MembershipPlan plan, SeedNodes seeds, NodeAddress announced) {
+        Optional<SeedNode> line = findEntry(seeds, announced);
         int port =
                 line.map(seed -> seed.peerPort(plan.portOffset()))
                         .orElse(announced.port() + plan.portOffset());
         return new PeerBinding(
                 line.map(SeedNode::address).orElse(announced), bind(plan, line, port));
+    }
+
+    /**
+     * Finds the entry with the announced address, or with its port at an address of this machine.
+     */
+    public static Optional<SeedNode> findEntry(SeedNodes seeds, NodeAddress announced) {
+        return seeds.find(announced)
+                .or(
+                        () ->
+                                seeds.seeds().stream()
+                                        .filter(e -> e.address().port() == announced.port())
+                                        .filter(e -> isHere(e.address().host()))
+                                        .findFirst());
     }
 
     /**

@@ -7,11 +7,17 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.spi.FindingException;
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.Findings.Finding;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,15 +55,6 @@ public final class DataFolder implements AutoCloseable {
     private final Path path;
     private final FileChannel lock;
 
-    /** Another node runs on the folder. */
-    public static final class TakenException extends IOException {
-        private static final long serialVersionUID = 1;
-
-        private TakenException(String message) {
-            super(message);
-        }
-    }
-
     private DataFolder(Path path, FileChannel lock) {
         this.path = path;
         this.lock = lock;
@@ -74,28 +71,68 @@ public final class DataFolder implements AutoCloseable {
             Files.createDirectories(path);
             lock = FileChannel.open(path.resolve(LOCK), CREATE, READ, WRITE);
         } catch (IOException e) {
-            throw new IOException(
-                    "the data folder "
-                            + path
-                            + " cannot be written"
-                            + reason(e)
-                            + " (expected: a folder that this user can write to; --data selects"
-                            + " another, or --home of startup.sh)",
-                    e);
+            throw new FindingException(notWritable(path, e));
         }
         DataFolder folder = new DataFolder(path.toRealPath(), lock);
         if (!folder.acquireLock()) {
             String owner = folder.owner();
             lock.close();
-            throw new TakenException(
-                    "a node already runs on the data folder "
-                            + folder.path
-                            + (owner.isEmpty() ? "" : ": " + owner)
-                            + " (stop it, or give this one another folder with --data, or with"
-                            + " --home of startup.sh)");
+            throw new FindingException(FindingKind.FOLDER_LOCKED.at(folder.path, owner));
         }
         folder.write("pid " + ProcessHandle.current().pid());
         return folder;
+    }
+
+    /** Returns whether {@link #open} has failed because another node runs on the folder. */
+    public static boolean isTaken(Exception failure) {
+        return failure instanceof FindingException known
+                && known.finding().kind() == FindingKind.FOLDER_LOCKED;
+    }
+
+    /**
+     * Returns why {@link #open} would fail, for a folder whose node does not answer. Changes
+     * nothing.
+     */
+    public static Optional<Finding> check(Path path) {
+        Path file = path.resolve(LOCK);
+        try {
+            if (Files.exists(file)) {
+                try (FileChannel channel = FileChannel.open(file, READ, WRITE)) {
+                    if (!isFree(channel)) {
+                        return Optional.of(
+                                FindingKind.NODE_SILENT.at(
+                                        path, text(channel).lines().findFirst().orElse("")));
+                    }
+                }
+            }
+            Path existing = nearestExisting(path);
+            if (!Files.isDirectory(existing)) {
+                throw new FileSystemException(existing.toString(), null, "Not a directory");
+            }
+            existing.getFileSystem().provider().checkAccess(existing, AccessMode.WRITE);
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(notWritable(path, e));
+        }
+    }
+
+    /** Returns the path if it exists, or else the nearest one above it that does. */
+    public static Path nearestExisting(Path path) {
+        Path absolute = path.toAbsolutePath();
+        Path parent = absolute.getParent();
+        return parent == null || Files.exists(absolute) ? absolute : nearestExisting(parent);
+    }
+
+    private static Finding notWritable(Path path, IOException failure) {
+        String reason =
+                switch (failure) {
+                    case FileSystemException refusal when refusal.getReason() != null ->
+                            refusal.getReason();
+                    case AccessDeniedException _ -> "Permission denied";
+                    case FileAlreadyExistsException _ -> "Not a directory";
+                    default -> failure.toString();
+                };
+        return FindingKind.FOLDER_NOT_WRITABLE.at(path, reason);
     }
 
     public Path path() {

@@ -83,6 +83,10 @@ public final class NodeClient {
         public UnreachableException(String message) {
             super(message);
         }
+
+        private UnreachableException(String message, IOException cause) {
+            super(message, cause);
+        }
     }
 
     /** Client for a base URL: everything before {@code /v1}. */
@@ -338,7 +342,8 @@ public final class NodeClient {
                         + remedy
                         + "start it, or select another node with "
                         + option
-                        + " HOST:PORT)");
+                        + " HOST:PORT)",
+                e);
     }
 
     private boolean isEncrypted() {

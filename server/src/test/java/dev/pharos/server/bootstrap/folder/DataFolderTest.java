@@ -41,9 +41,9 @@ final class DataFolderTest {
                                     + temp.toRealPath()
                                     + ": pid "
                                     + ProcessHandle.current().pid()
-                                    + ", http 127.0.0.1:1, grpc 127.0.0.1:2 (stop it, or give this"
-                                    + " one another folder with --data, or with --home of"
-                                    + " startup.sh)");
+                                    + ", http 127.0.0.1:1, grpc 127.0.0.1:2 (folder-locked;"
+                                    + " remedy: stop it, or give this one another folder with"
+                                    + " --data, or with --home of startup.sh)");
         }
         DataFolder.open(temp).close();
     }
@@ -73,9 +73,7 @@ final class DataFolderTest {
 
         assertThatThrownBy(() -> DataFolder.open(file.resolve("data")))
                 .hasMessageStartingWith("the data folder " + file.resolve("data"))
-                .hasMessageEndingWith(
-                        "(expected: a folder that this user can write to; --data selects another,"
-                                + " or --home of startup.sh)");
+                .hasMessageEndingWith("select another with --data, or with --home of startup.sh)");
     }
 
     @Test

@@ -1,0 +1,218 @@
+package dev.pharos.server.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.FindingJson;
+import dev.pharos.server.bootstrap.DiskCheck;
+import dev.pharos.server.bootstrap.OpenFileLimit;
+import dev.pharos.server.bootstrap.StartCheck;
+import dev.pharos.server.bootstrap.folder.DataFolder;
+import dev.pharos.server.cli.client.GrpcProbe;
+import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.logging.LogText;
+import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.FindingException;
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.Findings.Finding;
+import dev.pharos.server.spi.Phrase;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Command {@code doctor}: prints the findings of a node, whether it runs or not. */
+@Command(
+        name = "doctor",
+        description = {
+            "Print what is wrong with a node, and what helps; exit with 1 if anything is.",
+            "If the node is down, check what its start needs."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  pharos doctor",
+            "  pharos doctor --language zh",
+            "  pharos doctor --server 10.0.0.7:8848 --json"
+        })
+final class DoctorCli implements Callable<Integer> {
+    private static final int PORT_MAX = 65_535;
+    private static final Phrase NONE = new Phrase("no findings", "未发现问题");
+    private static final Phrase DOWN =
+            new Phrase(
+                    "no node runs on {folder}; checked what its start needs",
+                    "{folder} 上没有节点在运行；已检查启动所需的条件");
+    private static final Phrase SINCE = new Phrase("  since:  ", "  始于：");
+    private static final Phrase CAUSE = new Phrase("  cause:  ", "  原因：");
+    private static final Phrase REMEDY = new Phrase("  remedy: ", "  处理：");
+
+    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private StartOptions start = new StartOptions();
+    @Mixin private TlsOptions tls = new TlsOptions();
+
+    @Option(
+            names = "--server",
+            paramLabel = "HOST:PORT",
+            description = "Check this node or proxy as a client would, at both of its ports.")
+    private Optional<String> server = Optional.empty();
+
+    @Option(
+            names = "--grpc-offset",
+            paramLabel = "N",
+            description = "With --server: distance from the HTTP port to the gRPC port (1000).")
+    private int grpcOffset = 1000;
+
+    @Option(
+            names = "--language",
+            paramLabel = "en|zh",
+            description = "English or Chinese; by default that of the locale.")
+    private Optional<String> language = Optional.empty();
+
+    @Override
+    public Integer call() throws IOException {
+        if (language.filter(name -> !name.matches("en|zh")).isPresent()) {
+            throw new IOException("--language " + language.get() + " (expected: en or zh)");
+        }
+        List<JsonObject> findings =
+                server.isPresent() ? ofServer(server.get()) : ofFolder(start.dataOfStart());
+        if (format.json()) {
+            String all = new String(TargetNode.toJsonArray(findings), UTF_8);
+            format.out().println("{\"findings\":" + all + "}");
+        } else if (findings.isEmpty()) {
+            format.out().println(text(NONE));
+        } else {
+            findings.forEach(this::print);
+        }
+        return findings.isEmpty() ? 0 : CliMain.NEGATIVE;
+    }
+
+    private List<JsonObject> ofServer(String address) throws IOException {
+        NodeClient node = new TargetNode(address, tls).client();
+        URL url = URI.create(node.base()).toURL();
+        int port = url.getPort() < 0 ? url.getDefaultPort() : url.getPort();
+        int grpcPort = port + grpcOffset;
+        if (grpcPort < 1 || grpcPort > PORT_MAX) {
+            throw new IOException(
+                    "the gRPC port would be "
+                            + grpcPort
+                            + " (expected: 1.."
+                            + PORT_MAX
+                            + "; see --grpc-offset)");
+        }
+        List<JsonObject> all = new ArrayList<>();
+        try {
+            all.addAll(ask(node));
+        } catch (IOException e) {
+            Phrase reason = GrpcProbe.describe(e.getCause() == null ? e : e.getCause());
+            all.add(json(FindingKind.HTTP_UNREACHABLE.at(url.getHost() + ":" + port, reason)));
+        }
+        GrpcProbe.problem(url.getHost(), grpcPort)
+                .ifPresent(
+                        reason ->
+                                all.add(
+                                        json(
+                                                FindingKind.GRPC_UNREACHABLE.at(
+                                                        url.getHost() + ":" + grpcPort, reason))));
+        return all;
+    }
+
+    private List<JsonObject> ofFolder(Path folder) throws IOException {
+        try {
+            return ask(new TargetNode(folder).client());
+        } catch (IOException e) {
+            Optional<Finding> unusable = DataFolder.check(folder);
+            if (unusable.filter(one -> one.kind() == FindingKind.NODE_SILENT).isPresent()) {
+                return List.of(json(unusable.get()));
+            }
+            if (!format.json()) {
+                format.out().println(text(DOWN.with(folder)));
+            }
+            return Stream.concat(unusable.stream(), ofStart(folder).stream())
+                    .map(DoctorCli::json)
+                    .toList();
+        }
+    }
+
+    /** Returns what would refuse or hamper a start. */
+    private List<Finding> ofStart(Path folder) {
+        List<Finding> all = new ArrayList<>();
+        try {
+            StartCheck.Checked checked = start.checkInLikelyMode();
+            Settings settings = checked.loaded().settings();
+            all.addAll(StartCheck.takenPorts(settings));
+            if (checked.seedList().isPresent()) {
+                all.addAll(StartCheck.listMistakes(settings, checked.seedList().get()));
+            }
+        } catch (IOException | SettingException e) {
+            all.add(FindingException.findingOf(e, FindingKind.SETTINGS_UNUSABLE, "settings"));
+        }
+        DiskCheck.space(folder).ifPresent(all::add);
+        OpenFileLimit.ofThisProcess().finding().ifPresent(all::add);
+        return all;
+    }
+
+    /** Findings take some seconds to appear, so a node that refuses writes may have none yet. */
+    private static List<JsonObject> ask(NodeClient node) throws IOException {
+        NodeClient.Response response = node.find("/actuator/health", Map.of());
+        if (!response.isSuccess() || !response.body().startsWith("{\"status\"")) {
+            throw new IOException(
+                    "HTTP " + response.status() + " from " + node.base() + "/actuator/health");
+        }
+        JsonObject health = Json.parse(response.body());
+        List<JsonObject> findings = StatusCli.findings(health);
+        if (!findings.isEmpty()) {
+            return findings;
+        }
+        return health
+                .object("components")
+                .flatMap(parts -> parts.object("durable"))
+                .flatMap(part -> part.object("details"))
+                .flatMap(details -> details.text("cause"))
+                .map(cause -> json(FindingKind.WRITES_REFUSED.at(node.base(), cause)))
+                .stream()
+                .toList();
+    }
+
+    private static JsonObject json(Finding finding) {
+        return Json.parse(
+                new String(JsonWriter.object(json -> FindingJson.write(json, finding)), UTF_8));
+    }
+
+    private void print(JsonObject finding) {
+        // Nodes of earlier releases write English only.
+        JsonObject words = finding.object("zh").filter(_ -> isChinese()).orElse(finding);
+        printLine(finding.text("name", "") + " (" + finding.text("place", "") + ")");
+        finding.text("since").ifPresent(time -> printLine(text(SINCE) + time));
+        printLine(text(CAUSE) + words.text("cause", ""));
+        printLine(text(REMEDY) + words.text("remedy", ""));
+    }
+
+    private void printLine(String line) {
+        format.out().println(LogText.escape(line));
+    }
+
+    private String text(Phrase phrase) {
+        return isChinese() ? phrase.chinese() : phrase.english();
+    }
+
+    /** Reads the variables, because Java ignores a locale that is not installed. */
+    private boolean isChinese() {
+        return language.or(() -> TargetNode.variable("LC_ALL"))
+                .or(() -> TargetNode.variable("LC_MESSAGES"))
+                .or(() -> TargetNode.variable("LANG"))
+                .filter(name -> name.startsWith("zh"))
+                .isPresent();
+    }
+}

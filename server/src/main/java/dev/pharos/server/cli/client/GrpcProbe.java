@@ -1,0 +1,95 @@
+package dev.pharos.server.cli.client;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.pharos.server.spi.Phrase;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
+import java.util.Optional;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+
+/**
+ * Tells whether gRPC is spoken at a port. A proxy accepts connections even if nothing is behind it.
+ */
+public final class GrpcProbe {
+    private static final int TIMEOUT_MILLIS = 5_000;
+    private static final int FRAME_HEAD_BYTES = 9;
+    private static final int TYPE_AT = 3;
+    private static final int SETTINGS = 4;
+
+    /** Preface of HTTP/2, with an empty frame of settings. Source: RFC 9113, 3.4. */
+    private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0";
+
+    private GrpcProbe() {}
+
+    /** Returns why it is not; empty if it is. Blocks for a few seconds. */
+    public static Optional<Phrase> problem(String host, int port) {
+        try (Socket socket = connect(host, port)) {
+            byte[] head = greet(socket);
+            boolean isHttp2 = head.length == FRAME_HEAD_BYTES && head[TYPE_AT] == SETTINGS;
+            if (isHttp2 || speaksTls(host, port)) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    head.length == 0
+                            ? new Phrase("the connection is closed without an answer", "连接未经应答即被关闭")
+                            : new Phrase("another protocol is spoken there", "该端口使用的是其他协议"));
+        } catch (IOException e) {
+            return Optional.of(describe(e));
+        }
+    }
+
+    /** Returns why a connection has failed. */
+    public static Phrase describe(Throwable failure) {
+        return switch (failure) {
+            case ConnectException _ -> new Phrase("connection refused", "连接被拒绝");
+            case SocketTimeoutException _, NoRouteToHostException _ ->
+                    new Phrase("it does not answer", "没有响应");
+            case UnknownHostException _ ->
+                    new Phrase("its host name cannot be resolved", "无法解析主机名");
+            default -> Phrase.of(String.valueOf(failure.getMessage()));
+        };
+    }
+
+    private static byte[] greet(Socket socket) throws IOException {
+        try {
+            socket.getOutputStream().write(PREFACE.getBytes(US_ASCII));
+            return socket.getInputStream().readNBytes(FRAME_HEAD_BYTES);
+        } catch (SocketException _) { // reset by the other end
+            return new byte[0];
+        }
+    }
+
+    /** A certificate or an alert shows TLS; whether clients trust it is their own setting. */
+    private static boolean speaksTls(String host, int port) {
+        SSLSocketFactory factory = (SSLSocketFactory) SSLSocketFactory.getDefault();
+        try (Socket plain = connect(host, port);
+                SSLSocket socket = (SSLSocket) factory.createSocket(plain, host, port, true)) {
+            socket.startHandshake();
+            return true;
+        } catch (IOException e) {
+            return e.getCause() instanceof CertificateException
+                    || String.valueOf(e.getMessage()).contains("fatal alert");
+        }
+    }
+
+    private static Socket connect(String host, int port) throws IOException {
+        Socket socket = new Socket();
+        try {
+            socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+}

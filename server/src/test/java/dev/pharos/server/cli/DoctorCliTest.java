@@ -1,0 +1,140 @@
+package dev.pharos.server.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.bootstrap.InMemoryStorage;
+import dev.pharos.server.bootstrap.LocalNode;
+import dev.pharos.server.bootstrap.NodeAssembly;
+import dev.pharos.server.bootstrap.ReservedPorts;
+import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.bootstrap.folder.DataFolder;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The command {@code doctor} for a node that is down, and from a client's side. */
+final class DoctorCliTest {
+    private final Path folder;
+    private final int port = ReservedPorts.one();
+    private final int grpcPort = ReservedPorts.one();
+
+    private record Result(int status, String text) {}
+
+    DoctorCliTest(@TempDir Path folder) {
+        this.folder = folder;
+    }
+
+    @Test
+    void findsNothingAndCreatesNothingBeforeAFirstStart() {
+        Result result = ofStart();
+
+        assertThat(result.text()).contains("no node runs on ", "no findings");
+        assertThat(result.status()).isZero();
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void namesTheProcessThatHasAPort() throws IOException {
+        try (ServerSocket _ = new ServerSocket(grpcPort, 1, InetAddress.getLoopbackAddress())) {
+            long pid = ProcessHandle.current().pid();
+            Result result = ofStart();
+
+            assertThat(result.status()).isEqualTo(1);
+            assertThat(result.text())
+                    .contains(
+                            "port-taken",
+                            "port " + grpcPort + " is taken by java (pid " + pid + ")");
+            assertThat(ofStart("--language", "zh").text())
+                    .contains("端口 " + grpcPort + " 已被", "请结束该程序");
+            JsonObject finding =
+                    Json.parse(ofStart("--json").text()).objects("findings").getFirst();
+            assertThat(finding.names()).contains("name", "place", "cause", "remedy", "zh");
+        }
+        assertThat(ofStart().status()).isZero();
+    }
+
+    @Test
+    void findsAFolderThatIsLockedOrCannotBeWritten() throws IOException {
+        Path data = Files.createFile(folder.resolve("data"));
+        assertThat(ofStart().text()).contains("folder-not-writable (" + data + ")");
+
+        Files.delete(data);
+        try (DataFolder _ = DataFolder.open(data)) {
+            assertThat(ofStart().text())
+                    .contains("folder-locked", "pid " + ProcessHandle.current().pid());
+        }
+        assertThat(ofStart().status()).isZero();
+    }
+
+    @Test
+    void findsMistakesInTheListOfNodes() {
+        String own = "127.0.0.1:" + port + "?raft_port=" + ReservedPorts.one();
+
+        assertThat(withList(own + ",127.0.0.1:2,127.0.0.1:3").status()).isZero();
+        assertThat(withList(own + ",127.0.0.1:2").text()).contains("even-members");
+        assertThat(withList(own + ",192.0.2.1:2").text()).contains("localhost-listed");
+        assertThat(withList("127.0.0.1:1,127.0.0.1:2,127.0.0.1:3").text())
+                .contains("node-not-listed");
+        assertThat(withList(own + ",127.0.0.1:x").text()).contains("list-unusable", "127.0.0.1:x");
+    }
+
+    @Test
+    void saysWhichOfTheTwoPortsFails() throws Exception {
+        try (SystemRuntime runtime = new SystemRuntime((_, _) -> {});
+                NodeAssembly node =
+                        LocalNode.start(
+                                runtime, Settings.standard(), InMemoryStorage.components())) {
+            assertThat(ofPorts(node.httpPort(), node.grpcPort()))
+                    .isEqualTo(new Result(0, "no findings\n"));
+            assertThat(ofPorts(node.httpPort(), grpcPort).text())
+                    .contains("grpc-unreachable (127.0.0.1:" + grpcPort, "connection refused")
+                    .doesNotContain("http-");
+            assertThat(ofPorts(port, node.grpcPort()).text())
+                    .contains("http-unreachable (127.0.0.1:" + port, "connection refused")
+                    .doesNotContain("grpc-");
+            assertThat(ofPorts(node.grpcPort(), node.httpPort()).text())
+                    .contains("http-unreachable", "grpc-unreachable");
+        }
+    }
+
+    private static Result ofPorts(int http, int grpc) {
+        return run(List.of("--server=127.0.0.1:" + http, "--grpc-offset=" + (grpc - http)));
+    }
+
+    private Result withList(String list) {
+        return ofStart("-m", "cluster", "--set", "nacos.member.list=" + list);
+    }
+
+    private Result ofStart(String... more) {
+        List<String> words = new ArrayList<>(List.of(more));
+        words.addAll(List.of("--data=" + folder.resolve("data"), "--port=" + port));
+        words.add("--set=" + SettingKeys.GRPC_PORT_OFFSET + "=" + (grpcPort - port));
+        words.add("--set=" + SettingKeys.LISTEN_ADDRESS + "=127.0.0.1");
+        return run(words);
+    }
+
+    private static Result run(List<String> options) {
+        List<String> words = new ArrayList<>(List.of("doctor"));
+        words.addAll(options);
+        if (!options.contains("--language")) {
+            words.add("--language=en");
+        }
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text, true);
+        return new Result(
+                CliMain.commandLine(out, out).execute(words.toArray(String[]::new)),
+                text.toString());
+    }
+}

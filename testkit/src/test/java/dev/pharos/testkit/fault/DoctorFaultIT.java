@@ -1,0 +1,197 @@
+package dev.pharos.testkit.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Curl;
+import dev.pharos.testkit.cluster.Folders;
+import dev.pharos.testkit.cluster.NodeCluster;
+import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.ShiftedClock;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Plants mistakes that need real processes, and runs the commands that the remedies name. */
+@Tag("all")
+final class DoctorFaultIT {
+    private static final Path HOME = Path.of("target", "doctor").toAbsolutePath();
+    private static final Duration LONG = Duration.ofMinutes(3);
+
+    @Test
+    void findsTheTroubleOfAStandaloneNodesDisk() throws Exception {
+        try (SmallDisk disk = SmallDisk.at(HOME.resolve("disk"), 200);
+                NodeProcess node =
+                        NodeProcess.start(
+                                disk.folder().resolve("node"),
+                                "--set",
+                                "pharos.logs=" + HOME.resolve("logs"))) {
+            assertThat(doctor(node)).isEqualTo(new CliProcess.Result(0, "no findings"));
+            disk.leave((15 << 20) / SmallDisk.PAGE_BYTES);
+            awaitFinding(node, "disk-nearly-full");
+            disk.leave(256);
+            awaitFinding(node, "disk-full");
+            assertThat(doctor(node).text())
+                    .contains("disk-full", "since:")
+                    .doesNotContain("writes-refused");
+            disk.makeRoom();
+            awaitNone(node);
+
+            try (FaultyDisk _ = FaultyDisk.slow(node, Duration.ofMillis(500))) {
+                await().atMost(LONG)
+                        .until(() -> publish(node) && health(node).contains("disk-slow"));
+            }
+            await().atMost(LONG).until(() -> publish(node) && !health(node).contains("disk-slow"));
+
+            try (FaultyDisk _ = FaultyDisk.failing(node)) {
+                assertThat(publish(node)).isFalse();
+                awaitFinding(node, "disk-failed");
+            }
+            node.kill();
+            node.restart();
+            assertThat(doctor(node).status()).isZero();
+        }
+    }
+
+    @Test
+    void findsAClockThatIsOffAndRepeatedElections() {
+        List<List<String>> flags =
+                List.of(List.of(), List.of(), ShiftedClock.flags(Duration.ofMinutes(10), HOME));
+        try (NodeCluster cluster = NodeCluster.startWith(flags, HOME.resolve("clock"))) {
+            NodeProcess early = cluster.nodes().getLast();
+            for (NodeProcess node : cluster.nodes()) {
+                awaitFinding(node, "the clock of " + early.address());
+            }
+            NodeProcess first = cluster.nodes().getFirst();
+            await().atMost(LONG)
+                    .pollInterval(Duration.ofSeconds(2))
+                    .until(
+                            () -> {
+                                try (Curl leader = new Curl(cluster.awaitLeader().address())) {
+                                    leader.send(
+                                            "POST",
+                                            "/v1/core/ops/raft",
+                                            "command",
+                                            "transferLeader",
+                                            "value",
+                                            cluster.follower().address());
+                                }
+                                return health(first).contains("repeated-elections");
+                            });
+        }
+    }
+
+    @Test
+    void remediesOfAWipedMajorityAndOfAMissingFounderWorkAsPrinted() {
+        try (NodeCluster cluster = NodeCluster.start(HOME.resolve("wiped"), 3)) {
+            NodeProcess last = cluster.nodes().getFirst();
+            List<NodeProcess> others = cluster.nodes().subList(1, 3);
+            await().until(() -> publish(last));
+            others.forEach(NodeProcess::kill);
+            awaitFinding(last, "no-majority");
+            others.forEach(DoctorFaultIT::restartEmpty);
+            awaitFinding(last, "majority-wiped");
+            awaitFinding(others.getFirst(), "on the member " + last.address());
+
+            String remedy = doctor(last).text();
+            cluster.nodes().forEach(NodeProcess::stop);
+            runCommands(remedy, last);
+            last.restart();
+            others.forEach(DoctorFaultIT::restartEmpty);
+            cluster.nodes().forEach(DoctorFaultIT::awaitNone);
+            try (Curl curl = new Curl(others.getLast().address())) {
+                await().until(
+                                () ->
+                                        curl.ask(
+                                                        "GET",
+                                                        "/v1/cs/configs",
+                                                        "dataId",
+                                                        "d",
+                                                        "group",
+                                                        "g")
+                                                .startsWith("at "));
+            }
+
+            cluster.nodes().forEach(NodeProcess::kill);
+            others.forEach(DoctorFaultIT::restartEmpty);
+            NodeProcess founder = others.getFirst();
+            awaitFinding(founder, "--without " + last.address() + "`");
+            runCommands(doctor(founder).text(), founder);
+            await().atMost(LONG)
+                    .until(() -> publish(founder) && !health(founder).contains("not-founded"));
+        }
+    }
+
+    /** Runs the commands in a text as in the folder of the node. */
+    private static void runCommands(String text, NodeProcess node) {
+        List<String> commands =
+                Pattern.compile("`pharos ([^`]+)`")
+                        .matcher(text)
+                        .results()
+                        .map(one -> one.group(1))
+                        .toList();
+        assertThat(commands).as(text).isNotEmpty();
+        for (String command : commands) {
+            Stream<String> words =
+                    Stream.of(command.split(" "))
+                            .map(
+                                    word ->
+                                            word.endsWith(".backup")
+                                                    ? node.folder().resolve(word).toString()
+                                                    : word);
+            CliProcess.Result result =
+                    CliProcess.types(
+                            Stream.concat(words, Stream.of(data(node))).toArray(String[]::new));
+            assertThat(result.status()).as(result.text()).isZero();
+        }
+    }
+
+    private static void restartEmpty(NodeProcess node) {
+        Folders.emptied(node.folder().resolve("data"));
+        node.restart();
+    }
+
+    private static CliProcess.Result doctor(NodeProcess node) {
+        return CliProcess.types("doctor", "--language=en", data(node));
+    }
+
+    private static String data(NodeProcess node) {
+        return "--data=" + node.folder().resolve("data");
+    }
+
+    private static void awaitFinding(NodeProcess node, String text) {
+        await().atMost(LONG).untilAsserted(() -> assertThat(health(node)).contains(text));
+    }
+
+    private static void awaitNone(NodeProcess node) {
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(health(node)).isEqualTo("{\"status\":\"UP\"}"));
+    }
+
+    private static String health(NodeProcess node) {
+        try (Curl curl = new Curl(node.address())) {
+            return curl.ask("GET", "/actuator/health");
+        }
+    }
+
+    private static boolean publish(NodeProcess node) {
+        try (Curl curl = new Curl(node.address())) {
+            return curl.send(
+                                    "POST",
+                                    "/v1/cs/configs",
+                                    "dataId",
+                                    "d",
+                                    "group",
+                                    "g",
+                                    "content",
+                                    "at " + System.nanoTime())
+                            .statusCode()
+                    == 200;
+        }
+    }
+}
