@@ -35,6 +35,7 @@ import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.EphemeralCommandLog;
+import dev.pharos.server.spi.FindingWatch;
 import dev.pharos.server.spi.FormationControl;
 import dev.pharos.server.spi.MemberLevels;
 import dev.pharos.server.spi.NacosAccounts;
@@ -50,6 +51,7 @@ import dev.pharos.server.state.SubjectMachine;
 import dev.pharos.server.tls.TlsPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -110,6 +112,10 @@ public final class NodeAssembly implements AutoCloseable {
                         components.cluster().map(ClusterRuntime::levels).orElse(MemberLevels.ALONE),
                         stateMachines);
         DurableLog log = restoreState(storage, stateMachines).behind(gate);
+        components
+                .ephemeralSnapshot()
+                .map(Path::getParent)
+                .ifPresent(folder -> watchDisk(folder, log));
         EphemeralCommandLog ephemeral = ephemeral(naming);
 
         // Services for all client APIs.
@@ -192,6 +198,17 @@ public final class NodeAssembly implements AutoCloseable {
             close();
             throw e;
         }
+    }
+
+    private void watchDisk(Path folder, DurableLog log) {
+        FindingWatch watch =
+                DiskCheck.watch(
+                        runtime,
+                        folder,
+                        meters.log().writes(),
+                        log.refusal(),
+                        components.findings());
+        closing.push(watch::close);
     }
 
     /** Starts the work that is due from time to time; in a cluster, the leader does most of it. */

@@ -23,6 +23,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         description = "Manage a node; by default the one that runs in this folder.",
         subcommands = {
             StatusCli.class,
+            DoctorCli.class,
             ConfigCli.class,
             ServiceCli.class,
             UserCli.class,
@@ -40,6 +41,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "",
             "Examples:",
             "  pharos status",
+            "  pharos doctor               what is wrong, and what helps",
             "  pharos config put app.yaml app.yaml --group shop",
             "  pharos config get app.yaml --group shop",
             "  pharos config diff app.yaml --group shop",

@@ -22,11 +22,11 @@ import org.slf4j.LoggerFactory;
  * node keeps running. Writes are refused already when little space is left, so that those in flight
  * still fit.
  */
-final class DiskSpaceGuard {
+public final class DiskSpaceGuard {
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceGuard.class);
 
     /** Space kept free for writes in flight, for votes, and for the end of a snapshot. */
-    static final long SPARE_BYTES = 8 << 20;
+    public static final long SPARE_BYTES = 8 << 20;
 
     private static final Duration RETRY = Duration.ofMillis(500);
     private static final long CHECK_MILLIS = 20;

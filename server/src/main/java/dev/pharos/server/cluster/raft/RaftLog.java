@@ -16,6 +16,7 @@ import dev.pharos.server.cluster.raft.storage.FileDisk;
 import dev.pharos.server.cluster.raft.storage.LogException;
 import dev.pharos.server.metrics.Histogram;
 import dev.pharos.server.metrics.LogMeter;
+import dev.pharos.server.metrics.WriteTimer;
 import dev.pharos.server.spi.BackupSource;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.CommandLog;
@@ -71,6 +72,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     private final SnapshotScheduler snapshots;
     private final ProposalQueue proposals;
     private final DiskSpaceGuard diskGuard;
+    private final WriteTimer writes;
     private final AppliedIndexFile appliedIndex;
     private final Optional<ClusterParts> clusterParts;
     private final Optional<MemberMonitor> monitor;
@@ -154,6 +156,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                         availability,
                         WatchedFolder.of(home, dependencies.meter()),
                         proposals::run);
+        this.writes = dependencies.meter().writes();
         this.monitor =
                 clusterParts.map(
                         all ->
@@ -163,7 +166,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                                         new MemberMonitor.Sources(
                                                 availability,
                                                 diskGuard,
-                                                dependencies.meter().writes(),
+                                                writes,
                                                 leaderTracker,
                                                 all.transport()),
                                         this));
@@ -525,6 +528,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                         "the log cannot be written: " + cause,
                         "repair the disk of the data folder, then start this node again");
         if (end(reason)) {
+            writes.fail(cause);
             LOG.error("the replicated log has stopped cause=\"{}\"", cause);
         }
     }

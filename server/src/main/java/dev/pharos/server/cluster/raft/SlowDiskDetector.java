@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * <p>Thread: one samples, any reads.
  */
-final class SlowDiskDetector {
+public final class SlowDiskDetector {
     private static final Duration SLOW = Duration.ofMillis(400);
 
     /** Slow samples, without a quick write between them, after which the disk counts as slow. */
@@ -24,7 +24,7 @@ final class SlowDiskDetector {
     private int idleSamples;
     private volatile Optional<Duration> slowWrite = Optional.empty();
 
-    void sample(WriteTimer.Write write) {
+    public void sample(WriteTimer.Write write) {
         boolean isNew = !write.equals(last);
         last = write;
         idleSamples = isNew ? 0 : idleSamples + 1;
@@ -39,7 +39,7 @@ final class SlowDiskDetector {
     }
 
     /** Returns the duration of the write that showed the disk to be slow; empty if it is not. */
-    Optional<Duration> slowWrite() {
+    public Optional<Duration> slowWrite() {
         return slowWrite;
     }
 }
