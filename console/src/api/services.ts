@@ -1,4 +1,5 @@
 import { call } from './http';
+import type { CheckResult } from './instanceEvents';
 import type { Query } from './requests';
 import type {
   Instance,
@@ -61,13 +62,32 @@ export const updateCluster = (key: ServiceKey, cluster: ServiceCluster): Promise
     },
   });
 
-export const listInstances = (
-  key: ServiceKey,
-  clusterName: string,
-  pageNo: number,
-  pageSize: number,
-): Promise<Page<Instance> & { service: ServiceSummary }> =>
-  call('GET', `${OPS}/instance/list`, { query: { ...key, clusterName, pageNo, pageSize } });
+export type InstanceFilter = Query<'GET', '/v3/console/ops/instance/list'>;
+
+/** Instance with its last sign of life. One that a gRPC connection keeps has neither. */
+export interface ListedInstance extends Instance {
+  /** Without a time if no node that answers has received one. */
+  lastHeartbeat?: { time?: number };
+  lastCheck?: CheckResult & { time: number };
+}
+
+interface InstancePage extends Page<ListedInstance> {
+  service: ServiceSummary;
+  /** The kinds of instances in the whole cluster, whatever the filter. */
+  hasEphemeral: boolean;
+  hasPersistent: boolean;
+}
+
+export const listInstances = (query: InstanceFilter): Promise<InstancePage> =>
+  call('GET', `${OPS}/instance/list`, { query });
+
+export type FoundInstance = ServiceKey &
+  Pick<Instance, 'ip' | 'port' | 'clusterName' | 'healthy' | 'enabled'>;
+
+/** Finds the instances at an address in all namespaces. */
+export const searchInstances = (
+  query: Query<'GET', '/v3/console/ns/instance/search'>,
+): Promise<Page<FoundInstance>> => call('GET', `${BASE}/instance/search`, { query });
 
 const placeOf = (key: ServiceKey, { ip, port, clusterName }: Instance) => ({
   ...key,

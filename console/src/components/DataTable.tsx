@@ -12,9 +12,15 @@ interface Query<T> {
   refetch: () => unknown;
 }
 
-interface Paging {
+export interface Paging {
   pageNo: number;
   pageSize: number;
+}
+
+/** `sort` is the key of a column that has `sorter: true`. */
+export interface Sorting {
+  sort: string;
+  descending: boolean;
 }
 
 interface Props<T> extends Omit<TableProps<T>, 'dataSource' | 'pagination' | 'loading'> {
@@ -22,6 +28,9 @@ interface Props<T> extends Omit<TableProps<T>, 'dataSource' | 'pagination' | 'lo
   /** Absent for lists that come whole. */
   paging?: Paging;
   onPage?: (paging: Paging) => void;
+  /** The order in which the server lists. */
+  sorting?: Sorting;
+  onSort?: (sorting: Sorting) => void;
   /** Text for an empty list, with the next step. */
   empty: ReactNode;
 }
@@ -34,6 +43,8 @@ export function DataTable<T extends object>({
   query,
   paging,
   onPage,
+  sorting,
+  onSort,
   empty,
   columns = [],
   ...table
@@ -49,12 +60,20 @@ export function DataTable<T extends object>({
     if (isBeyondLast) onPage?.({ pageNo: lastPage, pageSize: paging.pageSize });
   }, [isBeyondLast, lastPage, paging, onPage]);
   if (error && !data) return <Failure error={error} retry={() => void query.refetch()} />;
+  const order = sorting?.descending ? 'descend' : 'ascend';
   return (
     <Table<T>
       size="small"
+      showSorterTooltip={false}
+      sortDirections={['ascend', 'descend', 'ascend']}
+      onChange={(_, __, sorter, { action }) => {
+        if (action !== 'sort' || Array.isArray(sorter)) return;
+        onSort?.({ sort: String(sorter.columnKey), descending: sorter.order === 'descend' });
+      }}
       {...table}
       columns={columns.map((one) => ({
         ...one,
+        ...(sorting && { sortOrder: one.key === sorting.sort ? order : null }),
         title: one.title ?? <span className="unseen">{t('Actions')}</span>,
       }))}
       dataSource={items}

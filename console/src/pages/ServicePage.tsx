@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Button, Descriptions, Spin, Tabs, Tag, Tooltip } from 'antd';
 import { useState } from 'react';
 import { useNavigate } from 'react-router';
+import { ApiError } from '../api/http';
 import { listInstances, readService, removeService } from '../api/services';
 import type { ServiceDetail, ServiceKey } from '../api/types';
 import { resourceOf } from '../app/rights';
@@ -12,16 +13,23 @@ import { Heading } from '../components/Heading';
 import { Metadata } from '../components/Metadata';
 import { InNamespace } from '../components/NamespaceTag';
 import { listPath } from '../components/paths';
+import { SearchField } from '../components/SearchField';
 import { plain } from '../components/text';
 import { useConfirm } from '../components/useConfirm';
 import { useUrlState } from '../components/useUrlState';
 import { useTranslation } from '../i18n';
 import { ClusterSection } from './services/ClusterSection';
+import { EventsTab } from './services/EventsTab';
 import { InstanceCounts } from './services/InstanceCounts';
 import { ServiceDialog } from './services/ServiceDialog';
+import { StateFilter } from './services/StateFilter';
 import { SubscribersTab } from './services/SubscribersTab';
 
 const INITIAL = { groupName: 'DEFAULT_GROUP', serviceName: '', tab: 'instances' };
+const NO_FILTER = { address: '', state: '' };
+
+/** The code of the answer for a service that does not exist. */
+const NO_SERVICE = 21008;
 
 export default function ServicePage() {
   const { t } = useTranslation();
@@ -33,11 +41,19 @@ export default function ServicePage() {
     queryFn: () => readService(key),
   });
   if (service.isPending) return <Spin className="page-spin" delay={250} />;
-  if (!service.data) {
+  const isGone = service.error instanceof ApiError && service.error.code === NO_SERVICE;
+  if (isGone || !service.data) {
     return (
       <>
         <Heading title={<InNamespace>{plain(key.serviceName)}</InNamespace>} back="/services" />
-        <Failure error={service.error} retry={() => void service.refetch()} />
+        {isGone ? (
+          <>
+            <p>{t('This service does not exist now. These are its last events.')}</p>
+            <EventsTab place={key} />
+          </>
+        ) : (
+          <Failure error={service.error} retry={() => void service.refetch()} />
+        )}
       </>
     );
   }
@@ -45,6 +61,7 @@ export default function ServicePage() {
     <RightsFor resource={resourceOf('naming', { ...key, name: key.serviceName })}>
       <Summary place={key} service={service.data} />
       <Tabs
+        destroyOnHidden
         activeKey={tab}
         onChange={(next) => setState({ tab: next })}
         items={[
@@ -53,6 +70,7 @@ export default function ServicePage() {
             label: t('Instances'),
             children: <Clusters place={key} service={service.data} />,
           },
+          { key: 'events', label: t('Events'), children: <EventsTab place={key} /> },
           {
             key: 'subscribers',
             label: t('Subscribers'),
@@ -77,7 +95,7 @@ function Summary({ place, service }: Props) {
   const [isEditing, setEditing] = useState(false);
   const instances = useQuery({
     queryKey: ['services', 'count', place],
-    queryFn: () => listInstances(place, '', 1, 1),
+    queryFn: () => listInstances({ ...place, pageSize: 1 }),
   });
   const counts = instances.data?.service;
   const count = counts?.instanceCount ?? 0;
@@ -154,11 +172,24 @@ function Summary({ place, service }: Props) {
 
 function Clusters({ place, service }: Props) {
   const { t } = useTranslation();
+  const [filter, setFilter] = useUrlState(NO_FILTER);
   const clusters = Object.values(service.clusterMap);
   if (clusters.length === 0) {
     return <p className="muted">{t('No instance is registered now.')}</p>;
   }
-  return clusters.map((cluster) => (
-    <ClusterSection key={cluster.clusterName} place={place} cluster={cluster} />
-  ));
+  return (
+    <>
+      <div className="filters">
+        <SearchField
+          value={filter.address}
+          label={t('IP or IP:port')}
+          onSearch={(address) => setFilter({ address })}
+        />
+        <StateFilter value={filter.state} onChange={(state) => setFilter({ state })} />
+      </div>
+      {clusters.map((cluster) => (
+        <ClusterSection key={cluster.clusterName} place={place} cluster={cluster} filter={filter} />
+      ))}
+    </>
+  );
 }

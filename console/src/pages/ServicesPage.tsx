@@ -2,7 +2,7 @@ import { PlusOutlined } from '@ant-design/icons';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Button, Checkbox, Tag, Tooltip } from 'antd';
 import { useState } from 'react';
-import { listServices } from '../api/services';
+import { listServices, type ServiceFilter } from '../api/services';
 import type { ServiceSummary } from '../api/types';
 import { useScope, useSession } from '../app/session';
 import { DataTable } from '../components/DataTable';
@@ -14,24 +14,39 @@ import { SearchField } from '../components/SearchField';
 import { useUrlState } from '../components/useUrlState';
 import { useTranslation } from '../i18n';
 import { FirstInstance } from './services/FirstInstance';
+import { FoundInstances } from './services/FoundInstances';
 import { InstanceCounts } from './services/InstanceCounts';
 import { ServiceDialog } from './services/ServiceDialog';
+import { StateFilter } from './services/StateFilter';
 
-const INITIAL = { name: '', group: '', withInstances: false, pageNo: 1, pageSize: 20 };
+const INITIAL = {
+  name: '',
+  group: '',
+  address: '',
+  state: '',
+  withInstances: false,
+  sort: 'GROUP',
+  descending: false,
+  pageNo: 1,
+  pageSize: 20,
+};
 
 export default function ServicesPage() {
   const { t } = useTranslation();
   const { namespaceId } = useScope();
   const { canWrite } = useSession();
-  const [filter, setFilter] = useUrlState(INITIAL);
+  const [{ address, ...filter }, setFilter] = useUrlState(INITIAL);
   const [isCreating, setCreating] = useState(false);
-  const query = { namespaceId, ...filter };
+  const query = { namespaceId, ...filter, state: filter.state || undefined } as ServiceFilter;
+  const findsAddress = address.trim() !== '';
   const services = useQuery({
     queryKey: ['services', 'list', query],
     queryFn: () => listServices(query),
     placeholderData: keepPreviousData,
+    enabled: !findsAddress,
   });
-  const isFiltered = filter.name !== '' || filter.group !== '' || filter.withInstances;
+  const isFiltered =
+    filter.name !== '' || filter.group !== '' || filter.state !== '' || filter.withInstances;
 
   return (
     <>
@@ -47,64 +62,84 @@ export default function ServicesPage() {
           main
           value={filter.name}
           label={t('Service')}
-          onSearch={(name) => setFilter({ name })}
+          onSearch={(name) => setFilter({ name, address: '' })}
         />
         <SearchField
           value={filter.group}
           label={t('Group')}
-          onSearch={(group) => setFilter({ group })}
+          onSearch={(group) => setFilter({ group, address: '' })}
         />
+        <SearchField
+          value={address}
+          label={t('IP or IP:port')}
+          onSearch={(wanted) =>
+            setFilter({ address: wanted, name: '', group: '', state: '', withInstances: false })
+          }
+        />
+        <StateFilter value={filter.state} onChange={(state) => setFilter({ state, address: '' })} />
         <Checkbox
           checked={filter.withInstances}
-          onChange={({ target }) => setFilter({ withInstances: target.checked })}
+          onChange={({ target }) => setFilter({ withInstances: target.checked, address: '' })}
         >
           {t('Only with instances')}
         </Checkbox>
       </div>
-      <DataTable<ServiceSummary>
-        query={services}
-        paging={filter}
-        onPage={setFilter}
-        rowKey={servicePath}
-        empty={
-          isFiltered ? (
-            t('No service fits. Search for less, or in another namespace.')
-          ) : (
-            <FirstInstance />
-          )
-        }
-        columns={[
-          {
-            title: t('Service'),
-            render: (_, one) => <Name text={one.serviceName} to={servicePath(one)} />,
-          },
-          {
-            title: t('Group'),
-            className: 'minor',
-            responsive: ['sm'],
-            render: (_, one) => <Name text={one.groupName} />,
-          },
-          {
-            title: t('Instances that take calls'),
-            render: (_, one) => <InstanceCounts service={one} />,
-          },
-          { title: t('Clusters'), responsive: ['md'], dataIndex: 'clusterCount', align: 'right' },
-          {
-            key: 'protected',
-            title: <span className="unseen">{t('Protected')}</span>,
-            render: (_, one) =>
-              one.isProtected && (
-                <Tooltip
-                  title={t(
-                    'Too few instances are healthy, so clients get all of them, also unhealthy ones.',
-                  )}
-                >
-                  <Tag color="orange">{t('Protected')}</Tag>
-                </Tooltip>
-              ),
-          },
-        ]}
-      />
+      {findsAddress ? (
+        <FoundInstances address={address} paging={filter} onPage={setFilter} />
+      ) : (
+        <DataTable<ServiceSummary>
+          query={services}
+          paging={filter}
+          onPage={setFilter}
+          sorting={filter}
+          onSort={setFilter}
+          rowKey={servicePath}
+          empty={
+            isFiltered ? (
+              t('No service fits. Search for less, or in another namespace.')
+            ) : (
+              <FirstInstance />
+            )
+          }
+          columns={[
+            {
+              key: 'NAME',
+              sorter: true,
+              title: t('Service'),
+              render: (_, one) => <Name text={one.serviceName} to={servicePath(one)} />,
+            },
+            {
+              key: 'GROUP',
+              sorter: true,
+              title: t('Group'),
+              className: 'minor',
+              responsive: ['sm'],
+              render: (_, one) => <Name text={one.groupName} />,
+            },
+            {
+              key: 'CALLABLE',
+              sorter: true,
+              title: t('Instances that take calls'),
+              render: (_, one) => <InstanceCounts service={one} />,
+            },
+            { title: t('Clusters'), responsive: ['md'], dataIndex: 'clusterCount', align: 'right' },
+            {
+              key: 'protected',
+              title: <span className="unseen">{t('Protected')}</span>,
+              render: (_, one) =>
+                one.isProtected && (
+                  <Tooltip
+                    title={t(
+                      'Too few instances are healthy, so clients get all of them, also unhealthy ones.',
+                    )}
+                  >
+                    <Tag color="orange">{t('Protected')}</Tag>
+                  </Tooltip>
+                ),
+            },
+          ]}
+        />
+      )}
       {isCreating && <ServiceDialog onClose={() => setCreating(false)} />}
     </>
   );

@@ -6,10 +6,12 @@ import {
   overrideInstance,
   removePersistentInstance,
   resetOverride,
+  type InstanceFilter,
+  type ListedInstance,
 } from '../../api/services';
 import type { Instance, Override, ServiceCluster, ServiceKey } from '../../api/types';
 import { useSession } from '../../app/session';
-import { DataTable } from '../../components/DataTable';
+import { DataTable, type Sorting } from '../../components/DataTable';
 import { Metadata } from '../../components/Metadata';
 import { plain } from '../../components/text';
 import { useAction } from '../../components/useAction';
@@ -18,16 +20,21 @@ import { useTranslation } from '../../i18n';
 import { HealthCheckDialog } from './HealthCheckDialog';
 import { InstanceDialog } from './InstanceDialog';
 import { InstanceHealth } from './InstanceHealth';
+import { lastContactInWords } from './reasons';
 
 interface Props {
   place: ServiceKey;
   cluster: ServiceCluster;
+  filter: { address: string; state: string };
 }
+
+/** No event tells of a heartbeat or a check. */
+const POLL_MILLIS = 5_000;
 
 const nameOf = ({ ip, port }: Instance) => plain(`${ip}:${port}`);
 
 /** The instances of one cluster of a service. */
-export function ClusterSection({ place, cluster }: Props) {
+export function ClusterSection({ place, cluster, filter }: Props) {
   const { t } = useTranslation();
   const { canWrite } = useSession();
   const run = useAction();
@@ -35,11 +42,23 @@ export function ClusterSection({ place, cluster }: Props) {
   const [paging, setPaging] = useState({ pageNo: 1, pageSize: 20 });
   const [edited, setEdited] = useState<Instance | null>(null);
   const [isChecking, setChecking] = useState(false);
+  const [sorting, setSorting] = useState<Sorting>({ sort: 'ADDRESS', descending: false });
+  const query = {
+    ...place,
+    ...paging,
+    ...sorting,
+    clusterName: cluster.clusterName,
+    address: filter.address,
+    state: filter.state || undefined,
+  } as InstanceFilter;
   const instances = useQuery({
-    queryKey: ['services', 'instances', place, cluster.clusterName, paging],
-    queryFn: () => listInstances(place, cluster.clusterName, paging.pageNo, paging.pageSize),
+    queryKey: ['services', 'instances', query],
+    queryFn: () => listInstances(query),
     placeholderData: keepPreviousData,
+    refetchInterval: POLL_MILLIS,
   });
+  const { hasEphemeral, hasPersistent } = instances.data ?? {};
+  const isFiltered = filter.address !== '' || filter.state !== '';
 
   const switchTo = (instance: Instance, enabled: boolean) => {
     const change = () => overrideInstance(place, instance, { enabled });
@@ -81,9 +100,18 @@ export function ClusterSection({ place, cluster }: Props) {
     <section className="card">
       <header>
         <b>{plain(cluster.clusterName)}</b>
-        <span className="muted">
-          {t('Health check')}: {plain(cluster.healthChecker.type)}
-        </span>
+        {instances.data && (hasPersistent === true || !hasEphemeral) && (
+          <span className="muted">
+            {t('Health check of persistent instances: {type}', {
+              type: plain(cluster.healthChecker.type),
+            })}
+          </span>
+        )}
+        {hasEphemeral && (
+          <span className="muted">
+            {t('Ephemeral instances live by their heartbeats or their connection')}
+          </span>
+        )}
         {canWrite && (
           <span className="actions">
             <Button size="small" onClick={() => setChecking(true)}>
@@ -92,15 +120,27 @@ export function ClusterSection({ place, cluster }: Props) {
           </span>
         )}
       </header>
-      <DataTable<Instance>
+      <DataTable<ListedInstance>
         query={instances}
         paging={paging}
         onPage={setPaging}
+        sorting={sorting}
+        onSort={(next) => {
+          setSorting(next);
+          setPaging({ ...paging, pageNo: 1 });
+        }}
         rowKey={(one) => `${one.ip}:${one.port}`}
-        empty={t('No instance is registered now.')}
+        empty={isFiltered ? t('No instance fits.') : t('No instance is registered now.')}
         columns={[
-          { title: t('Address'), render: (_, one) => <InstanceHealth instance={one} /> },
           {
+            key: 'ADDRESS',
+            sorter: true,
+            title: t('Address'),
+            render: (_, one) => <InstanceHealth instance={one} />,
+          },
+          {
+            key: 'ENABLED',
+            sorter: true,
             title: t('Takes calls'),
             render: (_, one) => (
               <Switch
@@ -112,11 +152,23 @@ export function ClusterSection({ place, cluster }: Props) {
               />
             ),
           },
-          { title: t('Weight'), dataIndex: 'weight', align: 'right', responsive: ['sm'] },
+          {
+            key: 'WEIGHT',
+            sorter: true,
+            title: t('Weight'),
+            dataIndex: 'weight',
+            align: 'right',
+            responsive: ['sm'],
+          },
           {
             title: t('Kind'),
-            responsive: ['lg'],
-            render: (_, one) => (one.ephemeral ? t('Ephemeral') : t('Persistent')),
+            responsive: ['sm'],
+            render: (_, one) => (
+              <>
+                {one.ephemeral ? t('Ephemeral') : t('Persistent')}
+                <div className="muted">{lastContactInWords(one, t)}</div>
+              </>
+            ),
           },
           {
             title: t('Metadata'),

@@ -1,0 +1,43 @@
+import { call } from './http';
+import type { Query } from './requests';
+import type { Page } from './types';
+
+/** Result of one health check. */
+export interface CheckResult {
+  result: 'ALIVE' | 'NO_RESPONSE' | 'REFUSED' | 'NOT_ALLOWED';
+  httpStatus?: number;
+}
+
+export type EventReason = { message: string } & (
+  | { type: 'REQUEST'; user: string; ip: string; agent: string; app: string; connection: string }
+  | { type: 'NO_HEARTBEAT'; since: number }
+  | { type: 'CONNECTION_ENDED'; connection: string }
+  | { type: 'NODE_OUT_OF_REACH'; nodes: string[] }
+  | ({ type: 'CHECK' } & CheckResult)
+  | { type: 'REPLICATED' | 'CAUGHT_UP'; node: string }
+  | {
+      type:
+        | 'HEARTBEAT'
+        | 'CLIENT_NOT_BACK'
+        | 'NODE_IN_REACH'
+        | 'EARLIER_OVERRIDE'
+        | 'REQUEST_ELSEWHERE'
+        | 'CHECK_ELSEWHERE';
+    }
+);
+
+export interface InstanceEvent {
+  time: number;
+  event: 'REGISTERED' | 'REMOVED' | 'HEALTHY' | 'UNHEALTHY' | 'ENABLED' | 'DISABLED';
+  ip: string;
+  port: number;
+  clusterName: string;
+  /** The node that knows most about the reason. */
+  node: string;
+  reason: EventReason;
+}
+
+export const listEvents = (
+  query: Query<'GET', '/v3/console/ns/service/history'>,
+): Promise<Page<InstanceEvent> & { silentNodes: string[] }> =>
+  call('GET', '/v3/console/ns/service/history', { query });

@@ -1,0 +1,62 @@
+import type { CheckResult, EventReason } from '../../api/instanceEvents';
+import type { ListedInstance } from '../../api/services';
+import { clock } from '../../components/time';
+import type { Text, Translate } from '../../i18n';
+
+const RESULTS: Record<CheckResult['result'], Text> = {
+  ALIVE: 'passed',
+  NO_RESPONSE: 'no valid answer in time',
+  REFUSED: 'connection refused',
+  NOT_ALLOWED: 'outside the allowed networks',
+};
+
+const checkInWords = ({ result, httpStatus }: CheckResult, t: Translate): string =>
+  httpStatus === undefined ? t(RESULTS[result]) : t('HTTP status {status}', { status: httpStatus });
+
+/** Returns the last heartbeat or health check of an instance; nothing if no node knows one. */
+export function lastContactInWords(instance: ListedInstance, t: Translate): string {
+  const { ephemeral, lastHeartbeat, lastCheck } = instance;
+  if (ephemeral) {
+    if (!lastHeartbeat) return t('Kept by its connection');
+    const { time } = lastHeartbeat;
+    return time === undefined ? '' : t('Last heartbeat {time}', { time: clock(time) });
+  }
+  if (!lastCheck) return '';
+  const result = checkInWords(lastCheck, t);
+  return t('Last check {time}: {result}', { time: clock(lastCheck.time), result });
+}
+
+export function reasonInWords(reason: EventReason, t: Translate): string {
+  switch (reason.type) {
+    case 'REQUEST':
+      return reason.user === ''
+        ? t('Request from {ip}', { ip: reason.ip })
+        : t('Request by {user} from {ip}', { user: reason.user, ip: reason.ip });
+    case 'NO_HEARTBEAT':
+      return t('No heartbeat since {time}', { time: clock(reason.since) });
+    case 'CONNECTION_ENDED':
+      return t('Its connection {id} ended', { id: reason.connection });
+    case 'NODE_OUT_OF_REACH':
+      return t('The node of its client is out of reach: {node}', {
+        node: reason.nodes.join(' / '),
+      });
+    case 'CHECK':
+      return t('Health check: {result}', { result: checkInWords(reason, t) });
+    case 'REPLICATED':
+      return t('Reported by node {node}; the reason is not known', { node: reason.node });
+    case 'CAUGHT_UP':
+      return t('Learnt from node {node}; it may have happened earlier', { node: reason.node });
+    case 'HEARTBEAT':
+      return t('Heartbeats arrive again');
+    case 'CLIENT_NOT_BACK':
+      return t('Its client did not come back after its connection ended');
+    case 'NODE_IN_REACH':
+      return t('The node of its client is in reach again');
+    case 'EARLIER_OVERRIDE':
+      return t('An earlier override of this address applies');
+    case 'REQUEST_ELSEWHERE':
+      return t('Request; the caller is not known');
+    case 'CHECK_ELSEWHERE':
+      return t('Health check; its result is not known');
+  }
+}
