@@ -43,6 +43,7 @@
                 <include>mysql.md</include>
                 <include>operating.md</include>
                 <include>settings.md</include>
+                <include>troubleshooting.md</include>
             </includes>
             <fileMode>0644</fileMode>
         </fileSet>
