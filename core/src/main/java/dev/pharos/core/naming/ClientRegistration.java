@@ -35,11 +35,11 @@ final class ClientRegistration {
     /** Time of the last request that this node received from the client itself. */
     long lastContactMillis = NEVER;
 
-    /**
-     * Time when the registration replaced one of an earlier connection, or when its own connection
-     * ended after that.
-     */
+    /** Time when the registration replaced one of an earlier connection. */
     long reconnectedMillis = NEVER;
+
+    /** Time until which the registration waits for its client, whose connection has ended. */
+    long keptUntilMillis = NEVER;
 
     private final HeartbeatPolicy policy;
 

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * usual timeout, counted from the restart. A gRPC client returns with a new connection: when it
  * registers the same addresses again, the instances of its old connection are removed. Since such a
  * client may reconnect once more right away, the instances of its first new connection are kept for
- * a moment after it ends.
+ * a moment after it ends. So are those of a client that was asked to move to another node.
  */
 public final class EphemeralServices {
     /**
@@ -37,6 +37,12 @@ public final class EphemeralServices {
      * registered over a second one; nacos-client checks that every 3 s. Unit: milliseconds.
      */
     private static final long RETURN_MILLIS = 6_000;
+
+    /**
+     * The same for a client that was asked to move, which a proxy may lead back a few times. Unit:
+     * milliseconds.
+     */
+    private static final long MOVE_MILLIS = 10_000;
 
     /**
      * Limit of changes in one sweep; a larger one is done in steps, so that other commands are
@@ -378,6 +384,8 @@ public final class EphemeralServices {
         if (before != null) {
             registration.reconnectedMillis =
                     Math.max(registration.reconnectedMillis, before.reconnectedMillis);
+            registration.keptUntilMillis =
+                    Math.max(registration.keptUntilMillis, before.keptUntilMillis);
         }
         if (registration.isOrphaned()) {
             orphans.add(service.name, client, registration.instances);
@@ -388,18 +396,21 @@ public final class EphemeralServices {
         changed.add(service.name);
     }
 
-    /** Removes a registration after its connection has ended. */
+    /** Removes a registration whose connection has ended, unless its client is expected back. */
     private void endConnection(Disconnect disconnect, ServiceName name) {
         ServiceState service = service(name);
         ClientRegistration registration = service.ephemeral.get(disconnect.client());
         if (registration == null
-                || disconnect.atMillis() - registration.reconnectedMillis >= RETURN_MILLIS) {
+                || (!disconnect.moves()
+                        && disconnect.atMillis() - registration.reconnectedMillis
+                                >= RETURN_MILLIS)) {
             withdraw(disconnect.client(), name, false);
             return;
         }
         ClientRegistration remaining = registration.withInstances(registration.instances);
         remaining.unconfirmed = true;
-        remaining.reconnectedMillis = disconnect.atMillis();
+        remaining.keptUntilMillis =
+                disconnect.atMillis() + (disconnect.moves() ? MOVE_MILLIS : RETURN_MILLIS);
         publish(service, disconnect.client(), remaining);
         registrationListener.changed(name, disconnect.client(), false);
     }
@@ -518,7 +529,7 @@ public final class EphemeralServices {
     private boolean isExpired(
             ServiceState service, ClientRegistration registration, long nowMillis) {
         if (registration.unconfirmed && nowMillis < keptUntilMillis(registration)) {
-            return false;
+            return isTakenOver(service, registration);
         }
         if (!registration.sendsHeartbeats) {
             return registration.unconfirmed;
@@ -529,7 +540,25 @@ public final class EphemeralServices {
     }
 
     private long keptUntilMillis(ClientRegistration left) {
-        boolean hadReturned = left.reconnectedMillis != ClientRegistration.NEVER;
-        return hadReturned ? left.reconnectedMillis + RETURN_MILLIS : restoredUntilMillis;
+        return left.keptUntilMillis == ClientRegistration.NEVER
+                ? restoredUntilMillis
+                : left.keptUntilMillis;
+    }
+
+    /**
+     * Returns whether the client of an ended connection has registered all addresses again at a
+     * node that did not know of that end yet, and so did not remove them.
+     */
+    private static boolean isTakenOver(ServiceState service, ClientRegistration left) {
+        if (left.keptUntilMillis == ClientRegistration.NEVER || !service.isShared(left)) {
+            return false;
+        }
+        return service.ephemeral.values().stream()
+                .anyMatch(
+                        other ->
+                                other.order > left.order
+                                        && !other.unconfirmed
+                                        && !other.sendsHeartbeats
+                                        && other.looksLike(left));
     }
 }

@@ -2,9 +2,12 @@ package dev.pharos.server.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.bootstrap.folder.ClusterSecretFile;
 import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.logging.LogText;
 import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.text.TextLines;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -16,16 +19,19 @@ import java.util.Properties;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** Command {@code cluster}: forms a cluster and prints its secret. */
+/** Command {@code cluster}: forms a cluster, checks its list, moves its lead, prints its secret. */
 @Command(
         name = "cluster",
-        description = "Form a cluster, or print its secret.",
+        description = "Form a cluster, check a list of nodes, move the lead, or print the secret.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
             "Examples:",
             "  pharos cluster form --without 10.0.0.13:8848",
+            "  pharos cluster check conf/cluster.conf.new",
+            "  pharos cluster transfer-leader 10.0.0.12:8848",
             "  pharos cluster token >> conf/application.properties"
         })
 final class ClusterCli {
@@ -56,6 +62,74 @@ final class ClusterCli {
             format.out().println("the cluster forms without waiting for " + nodes);
         }
         return 0;
+    }
+
+    @Command(
+            description =
+                    "Show what a list of nodes does once all members have it. Changes"
+                            + " nothing; exits with 1 if the list has mistakes.")
+    int check(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Parameters(
+                            arity = "0..1",
+                            paramLabel = "FILE",
+                            description = "The edited list; by default the one that the node uses.")
+                    Optional<Path> file)
+            throws IOException {
+        Map<String, String> list = file.isPresent() ? Map.of("list", read(file.get())) : Map.of();
+        JsonObject preview = post(target.node(), "/v3/admin/core/cluster/check", list);
+        List<String> mistakes = preview.texts("mistakes");
+        if (format.json()) {
+            format.out().println(preview.json());
+        } else {
+            TextTable table = new TextTable("NODE", "CHANGE", "WHEN");
+            for (JsonObject node : preview.objects("nodes")) {
+                table.row(
+                        node.text("address", ""), node.text("change", ""), node.text("detail", ""));
+            }
+            table.print(format.out());
+            format.out()
+                    .printf(
+                            "afterwards: %d members, of which durable writes need %d%n",
+                            preview.number("members", 0), preview.number("majority", 0));
+            mistakes.forEach(one -> format.out().println("mistake: " + LogText.escape(one)));
+        }
+        return mistakes.isEmpty() ? 0 : CliMain.NEGATIVE;
+    }
+
+    /** Ends the text with a comment, because the node takes an empty one for none. */
+    private static String read(Path file) throws IOException {
+        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+            throw new IOException(file + " cannot be read (expected: a list of nodes)");
+        }
+        return TextLines.of(Files.readAllBytes(file)).text() + "\n#";
+    }
+
+    @Command(
+            name = "transfer-leader",
+            description = "Move the lead to another node. Any node can be asked.")
+    int transferLeader(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Parameters(
+                            arity = "0..1",
+                            paramLabel = "HOST:PORT",
+                            description = "The new leader; by default a follower without trouble.")
+                    Optional<String> to)
+            throws IOException {
+        Map<String, String> wanted = to.map(one -> Map.of("to", one)).orElse(Map.of());
+        JsonObject done = post(target.node(), "/v3/admin/core/cluster/leader", wanted);
+        format.out().println(format.json() ? done.json() : done.text("leader", "") + " leads");
+        return 0;
+    }
+
+    /** Calls the admin API, and returns the {@code data} of its response. */
+    static JsonObject post(NodeClient node, String path, Map<String, String> parameters)
+            throws IOException {
+        return node.object(node.send(path, Map.of(), parameters))
+                .object("data")
+                .orElseThrow(() -> new IOException(node.base() + " answers without data"));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster;
 
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
@@ -8,10 +9,14 @@ import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.Findings.Finding;
 import dev.pharos.server.spi.FormationControl;
+import dev.pharos.server.spi.ListPreview;
 import dev.pharos.server.spi.MemberLevels;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.PeerLink;
 import dev.pharos.server.spi.RaftRole;
 import dev.pharos.server.spi.SeedNode;
 import dev.pharos.server.spi.SeedNodes;
@@ -19,10 +24,12 @@ import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.StateMemoryLimits;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -31,6 +38,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +62,7 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
     private final Memory memory;
     private final Timing timing;
     private final NodeReports reports;
+    private final MemberLookup lookup;
     private final FormationDelay formationDelay;
     private final MembershipView view = new MembershipView(this);
     private final AtomicInteger requestedRounds = new AtomicInteger();
@@ -72,6 +81,10 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
     private volatile Optional<SeedNodes> excluded = Optional.empty();
     private volatile StateMemoryLimits peerMemoryLimits = StateMemoryLimits.NONE;
     private volatile String trouble = "";
+    private volatile IntSupplier usedLevel = FeatureLevel.FIRST::number;
+    private volatile List<SeedNode> targets = List.of();
+    private volatile Optional<Fault> removedReason = Optional.empty();
+
     private Removal removal = Removal.NONE;
     private long changeNotBeforeMillis;
 
@@ -159,6 +172,7 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         this.foundingHook = dependencies.foundingHook();
         this.memory = dependencies.memory();
         this.timing = timing;
+        this.lookup = new MemberLookup(connections, this::requestRound);
         this.formationDelay = new FormationDelay(self.id(), timing.stableTime());
         this.reports =
                 new NodeReports(
@@ -180,7 +194,7 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         group = raftGroup;
         empty = !hasData;
         Stage stage = stateFile.content().stage();
-        if (stage == Stage.MEMBER && empty) {
+        if ((stage == Stage.MEMBER || stage == Stage.REMOVED) && empty) {
             throw new IOException(
                     "this node was a member of the cluster "
                             + stateFile.content().cluster().orElseThrow()
@@ -189,7 +203,11 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
                             + " one)");
         }
         stateFile.content().cluster().ifPresent(connections::setCluster);
+        if (stage == Stage.REMOVED) {
+            setRemoved(true);
+        }
         reports.start();
+        lookup.start(this::answerLookup);
         connections.addStatusListener(this::requestRound);
         raftGroup.onChange(this::requestRound);
         seedWatcher.start(this::requestRound);
@@ -214,7 +232,7 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         switch (stage) {
             case NONE -> formCluster();
             case FOUNDING -> group().bootstrap();
-            case JOINING, MEMBER -> group().join();
+            case JOINING, MEMBER, REMOVED -> group().join();
         }
     }
 
@@ -237,6 +255,16 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
             trouble = text;
             requestRound();
         }
+    }
+
+    /** Sets the feature level that the log has used, which a node needs to be added. */
+    public void requireLevel(IntSupplier level) {
+        usedLevel = level;
+    }
+
+    /** Returns why this node serves nothing, if it was removed from its cluster. */
+    Optional<Fault> removedReason() {
+        return removedReason;
     }
 
     /** Returns the lowest memory limits of all other nodes. */
@@ -345,7 +373,8 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
     }
 
     private void round() {
-        reports.setSeeds(seeds());
+        targets = seeds();
+        reports.setSeeds(targets);
         peerMemoryLimits = smallestPeerLimits();
         ClusterObservation observation = observe();
         if (observation.isComplete()) {
@@ -375,6 +404,8 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
      * remains a member and tries again.
      */
     private void updateMembership(ClusterObservation observation) {
+        lookup.ask(isSettled(observation) ? List.of() : reachedIds(observation));
+        setRemoved(isRemoved(observation));
         try {
             saveMembership(observation);
             isFileOutdated = false;
@@ -384,6 +415,70 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
                 LOG.warn("addresses of members not saved, will try again: {}", e.getMessage());
             }
             isFileOutdated = true;
+        }
+    }
+
+    /** Returns whether this node votes, has a leader, and knows where all members are. */
+    private boolean isSettled(ClusterObservation observation) {
+        return votesWithLeader(observation)
+                && stateFile.content().known().keySet().containsAll(observation.own().voters());
+    }
+
+    private boolean votesWithLeader(ClusterObservation observation) {
+        return observation.own().voters().contains(self.id())
+                && observation.own().status().flatMap(RaftStatus::leader).isPresent();
+    }
+
+    private static List<NodeId> reachedIds(ClusterObservation observation) {
+        return observation.seeds().stream()
+                .filter(SeedStatus::reached)
+                .flatMap(seed -> seed.id().stream())
+                .toList();
+    }
+
+    private MemberLookup.Answer answerLookup(NodeId asker) {
+        ClusterObservation observation = observe();
+        List<NodeId> voters = observation.own().voters();
+        Map<NodeId, SeedNode> members = new TreeMap<>();
+        stateFile.content().known().forEach((id, address) -> members.put(id, entryAt(address)));
+        members.keySet().retainAll(voters);
+        return new MemberLookup.Answer(
+                votesWithLeader(observation),
+                voters.contains(asker) || observation.findNode(asker).isPresent(),
+                members);
+    }
+
+    /**
+     * The log of a node that was away at its removal still names it as a member, so other nodes are
+     * believed too. A node that a DNS name has dropped only waits to be added again: if it stopped
+     * being ready, a name that lists ready nodes would never list it.
+     */
+    private boolean isRemoved(ClusterObservation observation) {
+        if (votesWithLeader(observation) || observation.seedList().dnsName().isPresent()) {
+            return false;
+        }
+        List<NodeId> voters = observation.own().voters();
+        boolean isOut = !voters.isEmpty() && !voters.contains(self.id());
+        return removedReason.isPresent()
+                || (stateFile.content().stage() == Stage.MEMBER
+                        && (isOut || lookup.isUnknownToMembers()));
+    }
+
+    private void setRemoved(boolean isRemoved) {
+        if (isRemoved == removedReason.isPresent()) {
+            return;
+        }
+        String cluster = stateFile.content().cluster().orElseThrow();
+        if (isRemoved) {
+            NodeAddress own = stateFile.content().known().getOrDefault(self.id(), self.address());
+            Finding finding = FindingKind.NODE_REMOVED.at(own, cluster, entryAt(own));
+            formation = new ClusterFormation.Refuse(finding);
+            removedReason = Optional.of(new Fault.NoLeader(finding.cause(), finding.remedy()));
+            LOG.info("no longer serving cluster={}", cluster);
+        } else {
+            formation = new ClusterFormation.Join(cluster);
+            removedReason = Optional.empty();
+            LOG.info("serving again cluster={}", cluster);
         }
     }
 
@@ -433,15 +528,21 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         ClusterStateFile.Content content = stateFile.content();
         List<NodeId> voters = group().members();
         boolean leads = isLeading();
+        if (removedReason.isPresent()) {
+            stateFile.write(content.in(Stage.REMOVED));
+            return;
+        }
         if (content.stage() == Stage.FOUNDING ? leads : voters.contains(self.id())) {
             content = content.in(Stage.MEMBER);
         }
+        Map<NodeId, SeedNode> named = lookup.members();
         NavigableMap<NodeId, NodeAddress> known = new TreeMap<>();
         for (NodeId voter : voters) {
             observation
                     .findNode(voter)
                     .map(seedStatus -> seedStatus.seed().address())
                     .or(() -> Optional.ofNullable(stateFile.content().known().get(voter)))
+                    .or(() -> Optional.ofNullable(named.get(voter)).map(SeedNode::address))
                     .ifPresent(address -> known.put(voter, address));
         }
         stateFile.write(known.isEmpty() ? content : content.with(known));
@@ -455,14 +556,7 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         if (!isLeading() || isChanging || runtime.steadyMillis() < changeNotBeforeMillis) {
             return;
         }
-        ClusterStateFile.Content content = stateFile.content();
-        Optional<MembershipChange> next =
-                MembershipChange.next(
-                        observation,
-                        new MembershipChange.Membership(
-                                content.cluster().orElseThrow(),
-                                group().members(),
-                                content.known()));
+        Optional<MembershipChange> next = MembershipChange.next(observation, membership());
         if (next.isEmpty()) {
             removal = Removal.NONE;
             return;
@@ -479,6 +573,12 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
                                     isChanging = false;
                                     requestRound();
                                 });
+    }
+
+    private MembershipChange.Membership membership() {
+        ClusterStateFile.Content content = stateFile.content();
+        return new MembershipChange.Membership(
+                content.cluster().orElseThrow(), voters(), content.known(), usedLevel.getAsInt());
     }
 
     /**
@@ -517,17 +617,30 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         if (content.stage() == Stage.NONE) {
             return all.seeds();
         }
-        for (NodeId voter : voters()) {
+        List<NodeId> voters = voters();
+        for (NodeId voter : voters) {
             Optional<NodeReport> theirs = reports.of(voter);
             if (theirs.isPresent() && theirs.get().cluster().equals(content.cluster())) {
                 all = all.union(theirs.get().seeds());
             }
-            NodeAddress known = content.known().get(voter);
-            if (known != null) {
-                all = all.union(SeedNodes.of(known));
-            }
+        }
+        List<SeedNode> members = new ArrayList<>(lookup.members().values());
+        voters.stream()
+                .map(content.known()::get)
+                .filter(Objects::nonNull)
+                .forEach(address -> members.add(entryAt(address)));
+        for (SeedNode member : members) {
+            all = all.union(new SeedNodes(List.of(member)));
         }
         return all.seeds();
+    }
+
+    /** Returns the entry of an address, with the peer port that a list last gave it. */
+    private SeedNode entryAt(NodeAddress address) {
+        return targets.stream()
+                .filter(seed -> seed.address().equals(address))
+                .findFirst()
+                .orElseGet(() -> new SeedNode(address, OptionalInt.empty()));
     }
 
     private List<NodeId> voters() {
@@ -556,6 +669,31 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
                         .withTrouble(trouble);
         return new ClusterObservation(
                 self, own, seedList, reports.statuses(seeds(), self::isSameRun));
+    }
+
+    /**
+     * Returns what a list would do if all members had it. Blocks while host names are resolved.
+     *
+     * @param text absent: the list of this node
+     */
+    ListPreview preview(Optional<String> text) {
+        if (!voters().contains(self.id()) || removedReason.isPresent()) {
+            throw new FaultException(noLeader().fault());
+        }
+        SeedListReader reader = seedWatcher.reader();
+        return new ListCheck(observe(), membership(), timing, reader.resolver())
+                .preview(text.map(list -> ListCheck.readerOf(list, reader)).orElse(reader));
+    }
+
+    /** Returns why changes that the lists ask for are not made now. */
+    List<Finding> obstacles(ClusterObservation observation) {
+        return votesWithLeader(observation)
+                ? MembershipChange.obstacles(observation, membership())
+                : List.of();
+    }
+
+    PeerLink link() {
+        return connections;
     }
 
     /** Returns everything that status queries need. */

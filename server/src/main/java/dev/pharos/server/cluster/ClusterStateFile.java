@@ -39,7 +39,9 @@ public final class ClusterStateFile {
         /** Waits to be added to an existing cluster. */
         JOINING,
         /** Has been a member; its log holds everything else. */
-        MEMBER
+        MEMBER,
+        /** Was removed from its cluster, and serves nothing until it is a member again. */
+        REMOVED
     }
 
     /**

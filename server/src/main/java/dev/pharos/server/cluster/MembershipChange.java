@@ -1,9 +1,14 @@
 package dev.pharos.server.cluster;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.Findings.Finding;
 import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.Phrase;
+import dev.pharos.server.spi.SeedNode;
 import dev.pharos.server.spi.SeedNodes;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -33,26 +38,89 @@ sealed interface MembershipChange {
      *
      * @param cluster the id of the cluster
      * @param known the last known address of each member
+     * @param level the feature level that the log has used
      */
     record Membership(
-            String cluster, List<NodeId> voters, NavigableMap<NodeId, NodeAddress> known) {
+            String cluster,
+            List<NodeId> voters,
+            NavigableMap<NodeId, NodeAddress> known,
+            int level) {
         private boolean has(NodeId node) {
             return voters.contains(node);
         }
     }
 
     static Optional<MembershipChange> next(ClusterObservation observation, Membership membership) {
-        List<SeedNodes> seeds = reachableLists(observation, membership);
-        return observation.seeds().stream()
+        return newcomers(observation, membership)
                 .filter(seed -> isWaiting(seed, membership))
-                .filter(seed -> isListed(seeds, seed.seed().address()))
+                .filter(seed -> levelObstacle(seed, membership).isEmpty())
                 .map(seed -> addition(observation, membership, seed))
                 .findFirst()
                 .or(
                         () ->
-                                seeds.size() > membership.voters.size() / 2
-                                        ? removal(observation, membership, seeds)
-                                        : Optional.empty());
+                                unlisted(observation, membership).stream()
+                                        .findFirst()
+                                        .filter(
+                                                voter ->
+                                                        removalObstacle(
+                                                                        observation,
+                                                                        membership,
+                                                                        voter)
+                                                                .isEmpty())
+                                        .map(Remove::new));
+    }
+
+    /** Returns why changes that the lists ask for are not made now. */
+    static List<Finding> obstacles(ClusterObservation observation, Membership membership) {
+        return Stream.concat(
+                        newcomers(observation, membership)
+                                .flatMap(seed -> levelObstacle(seed, membership).stream()),
+                        unlisted(observation, membership).stream()
+                                .limit(1)
+                                .flatMap(
+                                        voter ->
+                                                removalObstacle(observation, membership, voter)
+                                                        .stream()))
+                .toList();
+    }
+
+    /** Returns why a node is not added, if it could not read the log. */
+    static Optional<Finding> levelObstacle(SeedStatus seed, Membership membership) {
+        return seed.report()
+                .filter(report -> report.level() < membership.level)
+                .map(_ -> FindingKind.RELEASE_TOO_EARLY.at(seed.seed().address()));
+    }
+
+    /**
+     * A member stays while a listed node that is to take its place has no vote, and while the
+     * others that run would be no majority.
+     */
+    private static Optional<Finding> removalObstacle(
+            ClusterObservation observation, Membership membership, NodeId voter) {
+        NodeAddress address = addresses(observation, membership, voter).findFirst().orElseThrow();
+        List<SeedNode> awaited = newcomers(observation, membership).map(SeedStatus::seed).toList();
+        if (awaited.size() >= unlisted(observation, membership).size()) {
+            return Optional.of(FindingKind.REPLACEMENT_AWAITED.at(address, Phrase.list(awaited)));
+        }
+        List<NodeId> rest = membership.voters.stream().filter(id -> !id.equals(voter)).toList();
+        return rest.stream().filter(observation::reaches).count() > rest.size() / 2
+                ? Optional.empty()
+                : Optional.of(FindingKind.MAJORITY_AWAITED.at(address));
+    }
+
+    /** Returns the entries in the lists of members that are not of a member. */
+    private static Stream<SeedStatus> newcomers(
+            ClusterObservation observation, Membership membership) {
+        List<SeedNodes> seeds = reachableLists(observation, membership);
+        return observation.seeds().stream()
+                .filter(seed -> isListed(seeds, seed.seed().address()))
+                .filter(
+                        seed ->
+                                !seed.id()
+                                        .map(membership::has)
+                                        .orElse(
+                                                membership.known.containsValue(
+                                                        seed.seed().address())));
     }
 
     /** Returns the seed lists of all reachable members. */
@@ -124,12 +192,16 @@ sealed interface MembershipChange {
                 && isUnlisted(observation, membership, List.of(observation.own().seeds()), voter);
     }
 
-    private static Optional<MembershipChange> removal(
-            ClusterObservation observation, Membership membership, List<SeedNodes> seeds) {
+    /** Returns the members that no list names, those first that are out of reach. */
+    private static List<NodeId> unlisted(ClusterObservation observation, Membership membership) {
+        List<SeedNodes> seeds = reachableLists(observation, membership);
+        if (seeds.size() <= membership.voters.size() / 2) {
+            return List.of();
+        }
         return membership.voters.stream()
                 .filter(voter -> isRemovable(observation, membership, seeds, voter))
-                .<MembershipChange>map(Remove::new)
-                .findFirst();
+                .sorted(Comparator.comparing(observation::reaches))
+                .toList();
     }
 
     /**
@@ -163,7 +235,8 @@ sealed interface MembershipChange {
                 && addresses.stream().noneMatch(place -> isListed(seeds, place));
     }
 
-    private static Stream<NodeAddress> addresses(
+    /** Returns the addresses at which a member is, or was last known. */
+    static Stream<NodeAddress> addresses(
             ClusterObservation observation, Membership membership, NodeId voter) {
         return Stream.concat(
                 observation.seeds().stream()

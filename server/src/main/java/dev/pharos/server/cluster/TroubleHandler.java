@@ -1,15 +1,17 @@
 package dev.pharos.server.cluster;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.MemberHealth;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RaftControl;
 import dev.pharos.server.spi.RaftRole;
+import dev.pharos.server.spi.Readiness;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,11 +19,11 @@ import org.slf4j.LoggerFactory;
  * Keeps the trouble of this node from harming the cluster and its clients. It reports the trouble
  * to all nodes, hands the lead over if the disk is unfit, and makes the node not ready while
  * another one can serve its clients. Trouble that all nodes share, such as a database that is down,
- * leaves them ready.
+ * leaves them ready. A drain, and the removal from the cluster, count as trouble too.
  *
- * <p>Thread: checks run as tasks, one at a time; {@link #unreadyReason} from any.
+ * <p>Thread: checks run as tasks, one at a time; all methods from any.
  */
-public final class TroubleHandler implements AutoCloseable {
+public final class TroubleHandler implements Readiness, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
     private static final Duration INTERVAL = Duration.ofMillis(250);
 
@@ -33,9 +35,11 @@ public final class TroubleHandler implements AutoCloseable {
 
     private final NodeRuntime runtime;
     private final ClusterView view;
-    private final Consumer<String> report;
+    private final ClusterMembership membership;
     private final Sources sources;
     private int troubledChecks;
+    private int irreplaceableChecks;
+    private volatile Optional<Fault> drain = Optional.empty();
     private long nextHandoverMillis = Long.MIN_VALUE;
     private volatile Optional<Fault> unreadyReason = Optional.empty();
     private volatile boolean closed;
@@ -48,28 +52,66 @@ public final class TroubleHandler implements AutoCloseable {
     public record Sources(
             Supplier<Optional<Fault>> refusal, MemberHealth member, RaftControl raft) {}
 
-    private TroubleHandler(
-            NodeRuntime runtime, ClusterView view, Consumer<String> report, Sources sources) {
+    private TroubleHandler(NodeRuntime runtime, ClusterMembership membership, Sources sources) {
         this.runtime = runtime;
-        this.view = view;
-        this.report = report;
+        this.view = membership.view();
+        this.membership = membership;
         this.sources = sources;
     }
 
     /** Starts the checks. */
     public static TroubleHandler start(
             NodeRuntime runtime, ClusterMembership membership, Sources sources) {
-        var handler =
-                new TroubleHandler(runtime, membership.view(), membership::reportTrouble, sources);
+        var handler = new TroubleHandler(runtime, membership, sources);
         runtime.tasks().execute(handler::check);
         return handler;
     }
 
-    /**
-     * Returns why clients should use another node, which can serve them; empty if they should stay.
-     */
+    @Override
     public Optional<Fault> unreadyReason() {
-        return unreadyReason;
+        return removedReason().or(() -> unreadyReason);
+    }
+
+    @Override
+    public Optional<Fault> removedReason() {
+        return membership.removedReason();
+    }
+
+    /** Starts a drain; see {@link Maintenance#drain}. */
+    void drain() {
+        if (drain.isPresent() || removedReason().isPresent()) {
+            return;
+        }
+        ClusterView.Cluster cluster = view.now();
+        if (cluster.findAnswering().isEmpty()) {
+            String others =
+                    cluster.nodes().stream()
+                            .filter(node -> !node.equals(cluster.ownNode()))
+                            .map(
+                                    node ->
+                                            "; "
+                                                    + node.address()
+                                                    + ": "
+                                                    + (node.problem().isEmpty()
+                                                            ? "it has no leader"
+                                                            : node.problem()))
+                            .collect(Collectors.joining());
+            throw new FaultException(
+                    new Fault.Unavailable(
+                            "not drained, as no other node can serve the clients" + others,
+                            "bring another node back first"));
+        }
+        LOG.info("draining");
+        drain =
+                Optional.of(
+                        new Fault.Unavailable(
+                                "node " + cluster.ownNode().address() + " is drained",
+                                "use another node; pharos drain --undo there, or a restart,"
+                                        + " ends the drain"));
+    }
+
+    void undoDrain() {
+        drain = Optional.empty();
     }
 
     private void check() {
@@ -79,10 +121,22 @@ public final class TroubleHandler implements AutoCloseable {
         Optional<Fault> disk = sources.member.diskTrouble();
         Optional<Fault> outage =
                 sources.refusal.get().or(sources.member::lag).or(sources.member::isolation);
-        report.accept(outage.or(() -> disk).map(Fault::message).orElse(""));
-        disk.ifPresent(this::handOver);
+        Optional<Fault> drained = drain;
+        membership.reportTrouble(
+                removedReason()
+                        .or(() -> outage)
+                        .or(() -> disk)
+                        .or(() -> drained)
+                        .map(Fault::message)
+                        .orElse(""));
+        disk.or(() -> drained).ifPresent(this::handOver);
         troubledChecks = outage.isPresent() ? troubledChecks + 1 : 0;
-        setUnreadyReason(outage.filter(_ -> troubledChecks >= SHARED_CHECKS && isReplaceable()));
+        boolean isReplaceable = (outage.isPresent() || drained.isPresent()) && isReplaceable();
+        // A drain outlasts an election, during which no node seems able to serve.
+        irreplaceableChecks = drained.isPresent() && !isReplaceable ? irreplaceableChecks + 1 : 0;
+        setUnreadyReason(
+                outage.filter(_ -> troubledChecks >= SHARED_CHECKS && isReplaceable)
+                        .or(() -> drained.filter(_ -> irreplaceableChecks < SHARED_CHECKS)));
         runtime.after(INTERVAL, runtime.tasks(), this::check);
     }
 
@@ -93,7 +147,7 @@ public final class TroubleHandler implements AutoCloseable {
         ClusterView.Cluster cluster = view.now();
         RaftRole role =
                 cluster.ownNode().status().map(ClusterView.RaftStatus::role).orElse(RaftRole.NONE);
-        return role != RaftRole.NONE && cluster.findAnswering().isPresent();
+        return (role != RaftRole.NONE || drain.isPresent()) && cluster.findAnswering().isPresent();
     }
 
     private void setUnreadyReason(Optional<Fault> now) {

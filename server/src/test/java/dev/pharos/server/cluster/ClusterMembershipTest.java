@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.TestCluster.TestNode;
 import dev.pharos.server.spi.ClusterView;
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.ListPreview;
 import dev.pharos.server.spi.PeerLiveness;
 import dev.pharos.server.spi.RaftRole;
 import java.io.IOException;
@@ -16,6 +19,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -275,6 +280,138 @@ final class ClusterMembershipTest {
         testCluster.write(3, testCluster.list(0, 1, 3));
 
         awaitVoters(List.of(all.get(0), fourth), "a", "b", "d");
+    }
+
+    @Test
+    void addsANodeWhoseListLacksTheLeader() throws IOException {
+        List<TestNode> all = startThree();
+        testCluster.write(1, testCluster.list(1, 2, 3));
+
+        TestNode fourth = testCluster.start(3, "d", testCluster.list(1, 3));
+
+        awaitVoters(List.of(all.get(0), fourth), "a", "b", "c", "d");
+        await().until(() -> fourth.stateFile().content().known().size() == 4);
+    }
+
+    @Test
+    void removesAMemberOnlyAfterItsReplacementVotesAndTakesItBack() throws IOException {
+        List<TestNode> all = startThree();
+        ClusterMembership old = all.get(2).membership();
+        IntStream.range(0, 3).forEach(place -> testCluster.write(place, testCluster.list(0, 1, 3)));
+        await().untilAsserted(
+                        () ->
+                                assertThat(preview(all.get(0), Optional.empty()).get(2))
+                                        .endsWith("a new node has its vote"));
+        awaitObstacle(all.get(0), FindingKind.REPLACEMENT_AWAITED);
+        await().during(Duration.ofSeconds(1)).until(() -> all.get(0).voters().size() == 3);
+
+        TestNode fourth = testCluster.start(3, "d", testCluster.list(0, 1, 3));
+        awaitVoters(List.of(all.get(0), fourth), "a", "b", "d");
+        assertThat(all.get(0).group().done()).endsWith("add d", "remove c");
+        await().until(
+                        () ->
+                                all.get(2).stateFile().content().stage()
+                                        == ClusterStateFile.Stage.REMOVED);
+        assertThat(old.view().now().refusal().orElseThrow().message()).contains("was removed");
+
+        testCluster.stop(all.get(2));
+        TestNode again = testCluster.start(2, "c", testCluster.list(0, 1, 2), true);
+        assertThat(again.membership().removedReason().orElseThrow().message())
+                .contains("node 127.0.0.1:3 was removed from the cluster", "add 127.0.0.1:3");
+
+        testCluster.write(1, testCluster.list(0, 1, 2, 3));
+        awaitVoters(List.of(again), "a", "b", "c", "d");
+        await().until(() -> again.membership().removedReason().isEmpty());
+    }
+
+    @Test
+    void keepsAMemberThatTheMajorityNeeds() throws IOException {
+        List<TestNode> all = startThree();
+        testCluster.stop(all.get(2));
+        testCluster.write(0, testCluster.list(0, 2));
+        testCluster.write(1, testCluster.list(0, 2));
+        awaitObstacle(all.get(0), FindingKind.MAJORITY_AWAITED);
+
+        await().untilAsserted(
+                        () ->
+                                assertThat(preview(all.get(0), Optional.empty()))
+                                        .contains(
+                                                "127.0.0.1:2 LEAVES 0 s after no running"
+                                                        + " member lists it",
+                                                "1 of the 2 members would run, which is no"
+                                                        + " majority; start the others first"));
+        await().during(Duration.ofSeconds(1)).until(() -> all.get(0).voters().size() == 3);
+    }
+
+    @Test
+    void addsNoNodeThatCannotReadTheLog() throws IOException {
+        TestNode one = testCluster.start(0, "a", testCluster.list(0, 1), true);
+        one.membership().requireLevel(() -> FeatureLevel.CURRENT.number() + 1);
+        TestNode earlier = testCluster.start(1, "b", testCluster.list(0, 1));
+
+        await().untilAsserted(
+                        () ->
+                                assertThat(preview(one, Optional.empty()))
+                                        .anyMatch(
+                                                line ->
+                                                        line.startsWith(
+                                                                "127.0.0.1:2 is not added: it"
+                                                                        + " runs an earlier")));
+        awaitObstacle(one, FindingKind.RELEASE_TOO_EARLY);
+        await().until(() -> earlier.group().done().contains("join"));
+        await().during(Duration.ofSeconds(1)).until(() -> one.voters().size() == 1);
+
+        one.membership().requireLevel(FeatureLevel.CURRENT::number);
+        awaitVoters(List.of(one, earlier), "a", "b");
+    }
+
+    @Test
+    void previewsAListThatIsNotInUse() throws IOException {
+        TestNode asked = startThree().get(1);
+
+        assertThat(preview(asked, Optional.of(testCluster.list(1, 2, 3))))
+                .containsExactly(
+                        "127.0.0.1:1 LEAVES 0 s after no running member lists it, and a new"
+                                + " node has its vote; now listed by 127.0.0.1:1, 127.0.0.1:2,"
+                                + " 127.0.0.1:3",
+                        "127.0.0.1:2 STAYS ",
+                        "127.0.0.1:3 STAYS ",
+                        "127.0.0.1:4 JOINS once it runs, and one member lists it");
+        assertThat(preview(asked, Optional.of(testCluster.list(0, 1, 2, 3))))
+                .endsWith("4 members survive no more failures than 3; list an odd number");
+        assertThat(preview(asked, Optional.of("typo.example,10.0.0.1,10.0.0.2")))
+                .contains(
+                        "the name typo.example resolves to no address",
+                        "the list names none of the members; is it that of another cluster?");
+        assertThat(preview(asked, Optional.of("127.0.0.1:1\n127.0.0.1:x")).getLast())
+                .startsWith("the list line 2: ");
+        assertThat(asked.voters()).hasSize(3);
+    }
+
+    private static void awaitObstacle(TestNode node, FindingKind kind) {
+        ClusterMembership membership = node.membership();
+        await().untilAsserted(
+                        () ->
+                                assertThat(
+                                                membership.obstacles(
+                                                        membership.currentStatus().observation()))
+                                        .anyMatch(finding -> finding.kind() == kind));
+    }
+
+    /** Returns a line for each node, and then the mistakes. */
+    private static List<String> preview(TestNode asked, Optional<String> list) {
+        ListPreview preview = asked.membership().preview(list);
+        return Stream.concat(
+                        preview.nodes().stream()
+                                .map(
+                                        one ->
+                                                one.address()
+                                                        + " "
+                                                        + one.change()
+                                                        + " "
+                                                        + one.detail()),
+                        preview.mistakes().stream())
+                .toList();
     }
 
     /** The disk may be full, which must not cost the cluster a member. */

@@ -1,7 +1,9 @@
 package dev.pharos.testkit.client;
 
 import static dev.pharos.testkit.client.SeenInstance.addresses;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.pharos.testkit.client.ShippedProxy.Kind;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
@@ -15,7 +17,6 @@ import java.util.TreeSet;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tests clients that know a cluster by one name, behind which nodes come and go. */
@@ -30,10 +31,11 @@ final class ProxyClientIT {
     private static final Duration SOON = Duration.ofMinutes(5);
 
     @Test
-    @EnabledIf("dev.pharos.testkit.client.Nginx#isInstalled")
     void servesClientsWhileEachNodeIsReplaced() throws IOException {
+        assumeThat(Kind.NGINX.isInstalled()).as("nginx is installed").isTrue();
         try (NodeCluster cluster = NodeCluster.start(FOLDER, 3);
-                Nginx proxy = new Nginx(FOLDER.resolve("nginx"), cluster.nodes())) {
+                ShippedProxy proxy =
+                        new ShippedProxy(Kind.NGINX, FOLDER.resolve("nginx"), cluster.nodes())) {
             for (NodeProcess node : cluster.nodes()) {
                 try (Curl curl = new Curl(node.address())) {
                     ClientFixture.warm(curl);
@@ -62,7 +64,7 @@ final class ProxyClientIT {
     }
 
     /** Starts a client of each release, which registers, subscribes and listens. */
-    private static Set<String> open(Nginx proxy, List<ClientProcess> clients) {
+    private static Set<String> open(ShippedProxy proxy, List<ClientProcess> clients) {
         Set<String> all = new TreeSet<>();
         for (ClientRelease release : ClientRelease.values()) {
             if (!release.isSdk() && release.possible()) {

@@ -46,6 +46,7 @@ import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.EncodedValue;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.PushChannel;
+import dev.pharos.server.spi.Readiness;
 import dev.pharos.server.spi.StateMemoryLimits;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
@@ -139,6 +140,7 @@ final class PushChannelFixture implements AutoCloseable {
                         runtime,
                         new StandaloneCluster(
                                 new NodeAddress("127.0.0.1", 8848), 9848, Optional::empty),
+                        Readiness.ALWAYS,
                         registering,
                         catalog,
                         watching,
@@ -164,7 +166,10 @@ final class PushChannelFixture implements AutoCloseable {
                         loops,
                         ComponentSettings.standard().http(),
                         Routers.of(
-                                Operation.of("Test", new LongPolls(runtime, configs)).stream()
+                                Operation.of(
+                                                "Test",
+                                                new LongPolls(runtime, configs, Readiness.ALWAYS))
+                                        .stream()
                                         .map(one -> one.route("/nacos", Authenticator.NONE))
                                         .toList(),
                                 "/nacos",

@@ -265,7 +265,7 @@ final class SimClient {
                 time.between(Duration.ZERO, Duration.ofSeconds(4)),
                 () -> {
                     if (at != null && at.isFilled()) {
-                        at.service().disconnect(mine);
+                        at.service().disconnect(mine, false);
                     }
                 });
     }
@@ -303,7 +303,7 @@ final class SimClient {
         Runnable leave =
                 () -> {
                     if (before.isFilled()) {
-                        before.service().disconnect(old);
+                        before.service().disconnect(old, false);
                     }
                 };
         register(
@@ -331,7 +331,7 @@ final class SimClient {
                 time.between(Duration.ofMillis(100), Duration.ofMillis(900)),
                 () -> {
                     if (other.get().isFilled()) {
-                        there.disconnect(second);
+                        there.disconnect(second, false);
                     }
                 });
     }

@@ -6,6 +6,7 @@ import static dev.pharos.server.api.endpoint.Field.header;
 import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.config.ConfigReader;
+import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -18,6 +19,7 @@ import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.ConfigService.ListenedConfig;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.Readiness;
 import dev.pharos.server.spi.Subscriber;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +33,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * Long polling for 1.x clients.
  *
  * <p>A poll for a configuration that has changed is answered at once. Any other one is parked: it
- * subscribes first and compares again afterwards, so that no change in between is lost.
+ * subscribes first and compares again afterwards, so that no change in between is lost. A node that
+ * is not ready refuses it instead: only a refusal makes a client poll another node.
  */
 public final class LongPolls implements Endpoints {
     private static final long HOLD_MIN_MILLIS = 10_000;
@@ -57,11 +60,13 @@ public final class LongPolls implements Endpoints {
 
     private final NodeRuntime runtime;
     private final ConfigService configs;
+    private final Readiness readiness;
     private final Executor loop;
     private final AtomicLong numbers = new AtomicLong();
 
-    public LongPolls(NodeRuntime runtime, ConfigService configs) {
+    public LongPolls(NodeRuntime runtime, ConfigService configs, Readiness readiness) {
         this.runtime = runtime;
+        this.readiness = readiness;
         this.configs = configs;
         this.loop = runtime.loop("long-poll");
     }
@@ -95,6 +100,10 @@ public final class LongPolls implements Endpoints {
                 found -> {
                     if (!found.isEmpty() || !mayPark) {
                         return CompletableFuture.completedStage(response(found));
+                    }
+                    Optional<Fault> unready = readiness.unreadyReason();
+                    if (unready.isPresent()) {
+                        throw new FaultException(unready.get());
                     }
                     try {
                         park(poll, caller, Duration.ofMillis(hold), call);

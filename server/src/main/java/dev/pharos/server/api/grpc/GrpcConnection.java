@@ -23,10 +23,13 @@ import org.jspecify.annotations.Nullable;
  * The HTTP/2 connection of one client. Ephemeral instances and subscriptions live exactly as long
  * as it does.
  *
- * <p>Thread: public methods may be called from any thread and never block; all state except two
+ * <p>Thread: public methods may be called from any thread and never block; all state except a few
  * flags belongs to the connection's event loop.
  */
 public final class GrpcConnection {
+    /** Time after a request to move in which the end of the connection counts as the move. */
+    private static final Duration MOVE_MAX = Duration.ofSeconds(10);
+
     private enum Phase {
         OPENED,
         SET_UP,
@@ -41,6 +44,7 @@ public final class GrpcConnection {
     private final InboundMessages inbound;
     private volatile Phase phase = Phase.OPENED;
     private volatile Setup setup = Setup.NONE;
+    private volatile long moveDeadlineNanos = System.nanoTime();
     private long heardAtNanos = System.nanoTime();
     private @Nullable SentBytesCounter sentBytesCounter;
 
@@ -142,7 +146,13 @@ public final class GrpcConnection {
      *     the client chooses one.
      */
     public void reset(String serverIp, int serverPort) {
+        moveDeadlineNanos = System.nanoTime() + MOVE_MAX.toNanos();
         offer(new EnginePush(ConnectionMessages.reset(serverIp, serverPort)));
+    }
+
+    /** Returns whether the client was asked to reconnect a moment ago. */
+    public boolean isMoving() {
+        return System.nanoTime() - moveDeadlineNanos < 0;
     }
 
     /** Closes the connection, with a reason for the log. */

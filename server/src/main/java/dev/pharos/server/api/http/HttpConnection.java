@@ -59,6 +59,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             AtomicLong arrivingBytes,
             AtomicLong unreadBytes,
             AtomicBoolean draining,
+            AtomicBoolean keepsAlive,
             LargeWrites largeWrites) {}
 
     private enum State {
@@ -217,6 +218,19 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /**
+     * Asks a parked call for its response, and gives any other connection a moment for a last
+     * request: one that is closed while its client sends a request fails that request.
+     */
+    void release(Duration timeout) {
+        ActiveCall active = current;
+        if (state == State.IDLE) {
+            await(State.IDLE, timeout);
+        } else if (active != null) {
+            active.call.signalShutdown();
+        }
+    }
+
     /** Runs a task on the event loop of this connection. */
     void onLoop(Consumer<HttpConnection> task) {
         channel.eventLoop().execute(() -> task.accept(this));
@@ -255,7 +269,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void serve(IncomingRequest whole) {
-        boolean stays = whole.keepsAlive() && !server.draining().get();
+        boolean stays = whole.keepsAlive() && server.keepsAlive().get();
         ConnectionPersistence persistence =
                 stays
                         ? whole.isOld()
@@ -296,7 +310,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             current = null;
             arriving.release();
             HttpResponse admitted = admit(active.call, response);
-            boolean ends = inputShut || server.draining().get() || admitted.chunks().isPresent();
+            boolean ends = inputShut || !server.keepsAlive().get() || admitted.chunks().isPresent();
             ConnectionPersistence persistence =
                     ends ? ConnectionPersistence.CLOSE : active.persistence;
             respond(admitted, persistence, active.call.method().equals("HEAD"));

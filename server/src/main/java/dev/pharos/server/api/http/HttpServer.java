@@ -27,6 +27,9 @@ public final class HttpServer implements AutoCloseable {
     private static final long CHECK_MIN_MILLIS = 10;
     private static final long CHECK_MAX_MILLIS = 1000;
 
+    /** Time for a last request on a connection that is no longer kept. */
+    private static final Duration LAST_REQUEST = Duration.ofSeconds(1);
+
     private final EventLoops loops;
     private final HttpLimits limits;
     private final HttpConnection.HttpContext parts;
@@ -58,6 +61,7 @@ public final class HttpServer implements AutoCloseable {
                         new AtomicLong(),
                         new AtomicLong(),
                         new AtomicBoolean(),
+                        new AtomicBoolean(true),
                         new LargeWrites());
     }
 
@@ -91,6 +95,17 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /**
+     * Sets whether connections are kept after a response. Turning it off also ends parked calls and
+     * idle connections, so that clients and proxies choose a node anew. Requests are still served.
+     */
+    public void setKeepsAlive(boolean isOn) {
+        parts.keepsAlive().set(isOn && !parts.draining().get());
+        if (!isOn) {
+            parts.connections().forEach(one -> one.onLoop(it -> it.release(LAST_REQUEST)));
+        }
+    }
+
+    /**
      * Accepts no more connections, lets calls in progress end, and closes the remaining connections
      * after the timeout. Blocks; never called on an event loop.
      */
@@ -100,6 +115,7 @@ public final class HttpServer implements AutoCloseable {
             bound.close();
         }
         parts.draining().set(true);
+        parts.keepsAlive().set(false);
         parts.connections().forEach(connection -> connection.onLoop(HttpConnection::drain));
         awaitClosed(timeout);
         parts.connections().forEach(HttpConnection::close);

@@ -242,8 +242,8 @@ public final class ConnectedClients {
                 .forEach(client -> client.reset(target));
     }
 
-    /** Parses the address to which clients are sent. Fails: {@code Invalid}. */
-    static NodeAddress address(String text) {
+    /** Parses the address of a node. Fails: {@code Invalid}. */
+    static NodeAddress address(String field, String text) {
         int colon = text.lastIndexOf(':');
         try {
             int port = Integer.parseInt(text.substring(colon + 1));
@@ -253,7 +253,7 @@ public final class ConnectedClients {
         } catch (NumberFormatException _) {
             // refused below
         }
-        throw new FaultException(new Fault.Invalid("redirectAddress", text, "ip:port"));
+        throw new FaultException(new Fault.Invalid(field, text, "ip:port"));
     }
 
     /** Sorts clients by id, which begins with the time at which they connected. */

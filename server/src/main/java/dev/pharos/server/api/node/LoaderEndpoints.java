@@ -26,7 +26,10 @@ public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
             requiredField(text("count").about("how many clients may stay").integer());
     private static final Param<Optional<String>> CONNECTION = requiredField(text("connectionId"));
     private static final Param<Optional<NodeAddress>> TARGET =
-            text("redirectAddress").about("ip:port").as(ConnectedClients::address).optional();
+            text("redirectAddress")
+                    .about("ip:port")
+                    .as(text -> ConnectedClients.address("redirectAddress", text))
+                    .optional();
 
     /** The maintainer client of 3.0 has another name for it. */
     private static final Param<Double> TOLERANCE =

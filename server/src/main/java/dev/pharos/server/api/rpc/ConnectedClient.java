@@ -13,12 +13,12 @@ import dev.pharos.server.api.grpc.PushRequest;
 import dev.pharos.server.api.json.IpAddressParser;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.ServiceJson;
-import dev.pharos.server.api.rpc.Redirects.Redirect;
 import dev.pharos.server.service.config.ConfigService.ListenedConfig;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.ChangeEvent;
 import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.PushChannel;
 import dev.pharos.server.spi.ServiceList;
 import dev.pharos.server.spi.Subscriber;
@@ -73,7 +73,6 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     private final AtomicLong answeredStamp = new AtomicLong();
 
     private volatile boolean hasInstances;
-    private volatile @Nullable Redirect redirect;
 
     private record Subscribed(ServiceName service, String clusters) {}
 
@@ -123,14 +122,9 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     @Override
-    public void startRedirect(Redirect where) {
-        redirect = where;
-        where.target().ifPresent(node -> connection.reset(node.host(), node.port()));
-    }
-
-    @Override
-    public Optional<Redirect> redirect() {
-        return Optional.ofNullable(redirect);
+    public void reset(Optional<NodeAddress> target) {
+        connection.reset(
+                target.map(NodeAddress::host).orElse(""), target.map(NodeAddress::port).orElse(0));
     }
 
     /** Returns the origin of a request; {@code user} is empty where no login is needed. */
@@ -185,8 +179,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         return "config " + key;
     }
 
-    @Override
-    public boolean isClosed() {
+    boolean isClosed() {
         return connection.isClosed();
     }
 

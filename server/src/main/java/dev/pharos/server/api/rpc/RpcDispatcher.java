@@ -1,6 +1,7 @@
 package dev.pharos.server.api.rpc;
 
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.api.grpc.GrpcConnection;
@@ -19,9 +20,11 @@ import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.service.naming.SubscriptionService;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.Readiness;
 import dev.pharos.server.spi.Subscriber;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +43,7 @@ public final class RpcDispatcher implements PayloadHandler {
     private final Map<String, Answerer> table = new TreeMap<>();
     private final Map<GrpcConnection, ConnectedClient> clients = new ConcurrentHashMap<>();
     private final Services services;
+    private final Redirects redirects;
 
     /**
      * Encodes large responses before the event loop sends them. Megabytes of JSON take half a
@@ -69,12 +73,14 @@ public final class RpcDispatcher implements PayloadHandler {
      * The services that the handlers call.
      *
      * @param view the nodes to which clients can be redirected
+     * @param readiness tells when all clients are to be redirected
      * @param pushes counts pushes
      * @param authenticator recognizes the user of each request
      */
     public record Services(
             NodeRuntime runtime,
             ClusterView view,
+            Readiness readiness,
             InstanceService instances,
             ServiceCatalogService catalog,
             SubscriptionService subscriptions,
@@ -87,7 +93,7 @@ public final class RpcDispatcher implements PayloadHandler {
 
     public RpcDispatcher(Services services) {
         this.services = services;
-        Redirects redirects = new Redirects(services.runtime(), services.view());
+        this.redirects = new Redirects(services.runtime(), services.view(), services.readiness());
         Executor encoder = services.runtime().loop("encoder");
         this.listEncoder = new ListEncoder(services.instances(), encoder);
         table.putAll(
@@ -114,6 +120,11 @@ public final class RpcDispatcher implements PayloadHandler {
                                 services.configPatterns(),
                                 NameFormat.CONFIGS)));
         table.putAll(new McpRpc(services.mcpServers(), encoder).table());
+    }
+
+    /** Returns the mechanism that sends clients to other nodes. */
+    public Redirects redirects() {
+        return redirects;
     }
 
     /** Returns the connected clients, in no order. */
@@ -146,7 +157,11 @@ public final class RpcDispatcher implements PayloadHandler {
             return CompletableFuture.completedStage(
                     RpcResponses.failed(RpcCall.of(client, "", request, json), refused));
         }
-        return answered(answerer, RpcCall.of(client, user, request, json));
+        RpcCall call = RpcCall.of(client, user, request, json);
+        Optional<Fault> removed = services.readiness().removedReason();
+        return removed.isPresent()
+                ? redirects.refuse(call, new FaultException(removed.get()))
+                : answered(answerer, call);
     }
 
     /**
@@ -181,6 +196,7 @@ public final class RpcDispatcher implements PayloadHandler {
                 new ConnectedClient(
                         connection, services.instances(), services.pushes(), listEncoder);
         clients.put(connection, client);
+        redirects.connected(client);
         if (NAMING.equals(connection.labels().getOrDefault("module", NAMING))) {
             services.instances().connect(client.id());
         }
@@ -190,7 +206,8 @@ public final class RpcDispatcher implements PayloadHandler {
     public void disconnected(GrpcConnection connection) {
         ConnectedClient client = clients.remove(connection);
         if (client != null) {
-            services.instances().disconnect(client.id());
+            redirects.disconnected(client);
+            services.instances().disconnect(client.id(), connection.isMoving());
             services.subscriptions().removeChannel(client);
         }
     }

@@ -24,6 +24,9 @@ final class ReplicationPeer {
     /** Time when another node last heard from it. */
     private long heardElsewhereMillis;
 
+    /** Time when it was last present as a member. */
+    long memberMillis = Long.MIN_VALUE / 2;
+
     private boolean isConnected;
     private long boot;
     private boolean reachesThis;

@@ -24,6 +24,9 @@ import java.util.stream.Collectors;
  * <p>Thread: one at a time, unless stated otherwise.
  */
 final class ReplicationPeers {
+    /** Time that the clients of a node which was removed while it ran have to move. */
+    private static final long LEAVING_MILLIS = 20_000;
+
     private final NodeRuntime runtime;
     private final ReplicationSettings settings;
     private final PeerLink link;
@@ -111,7 +114,11 @@ final class ReplicationPeers {
         for (ReplicationPeer peer : peers.values()) {
             boolean member = members.contains(peer.id);
             Presence presence = peer.presence(settings, now);
-            if (presence != Presence.PRESENT && allNamed && !member) {
+            if (member && presence == Presence.PRESENT) {
+                peer.memberMillis = now;
+            }
+            boolean isLeaving = now - peer.memberMillis < LEAVING_MILLIS;
+            if (presence != Presence.PRESENT && allNamed && !member && !isLeaving) {
                 presence = Presence.LOST;
             } else if (presence == Presence.LOST && member && !hasMajority) {
                 presence = Presence.HIDDEN; // this node itself may be cut off

@@ -35,6 +35,7 @@ import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.CommitHandler;
 import dev.pharos.server.spi.PushChannel;
+import dev.pharos.server.spi.Readiness;
 import dev.pharos.server.spi.StateMemoryLimits;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.time.Duration;
@@ -84,7 +85,7 @@ final class LongPollsTest {
                             new AccessControl(() -> AccessView.EMPTY)),
                     stateMachine,
                     dispatcher);
-    private final LongPolls polls = new LongPolls(runtime, configs);
+    private final LongPolls polls = new LongPolls(runtime, configs, Readiness.ALWAYS);
 
     @Test
     void answersAtOnceOnAChange() {

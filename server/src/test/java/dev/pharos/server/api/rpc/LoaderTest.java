@@ -1,6 +1,7 @@
 package dev.pharos.server.api.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.grpc.RpcProbe;
@@ -54,6 +55,31 @@ final class LoaderTest {
         assertThat(RpcNode.body(reset).text("serverPort")).contains("8848");
         assertThat(node.http("GET", LOADER + "reloadCurrent?count=0")).isEqualTo("success");
         assertThat(RpcNode.body(second.next()).has("serverIp")).isFalse();
+    }
+
+    @Test
+    void keepsTheInstancesOfAClientThatItHasAskedToMove() {
+        RpcProbe moving = provider("10.7.0.1");
+        node.http("GET", LOADER + "reloadCurrent?count=0");
+        assertThat(moving.next().type()).isEqualTo("ConnectResetRequest");
+        moving.close();
+        await().until(() -> current().names().isEmpty());
+        provider("10.7.0.2").close();
+
+        String list = "/nacos/v1/ns/instance/list?serviceName=orders";
+        await().until(() -> !node.http("GET", list).contains("10.7.0.2"));
+        assertThat(node.http("GET", list)).contains("10.7.0.1");
+    }
+
+    private RpcProbe provider(String ip) {
+        RpcProbe client = node.client();
+        String request =
+                "{'type':'registerInstance','serviceName':'orders','instance':{'port':80,'ip':'"
+                        + ip
+                        + "'}}";
+        assertThat(RpcNode.ask(client, "InstanceRequest", request).number("resultCode", 0))
+                .isEqualTo(200);
+        return client;
     }
 
     @Test

@@ -2,12 +2,14 @@ package dev.pharos.server.api.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.push.ManualRuntime;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.ClusterView.Cluster;
 import dev.pharos.server.spi.ClusterView.Node;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.Maintenance.MoveProgress;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.PeerLiveness;
 import dev.pharos.server.spi.RaftRole;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class RedirectsTest {
@@ -27,10 +30,11 @@ final class RedirectsTest {
             node("10.0.0.1", SELF, PeerLiveness.UP, MOMENT, RaftRole.CANDIDATE, Optional.empty());
 
     private final ManualRuntime runtime = new ManualRuntime();
+    private Optional<Fault> unreadyReason = Optional.empty();
 
     @Test
     void keepsClientsWhileNoOtherNodeCanAnswerThem() {
-        assertThat(redirects(THIS).redirect("client")).isEmpty();
+        assertThat(redirect(redirects(THIS), "client")).isEmpty();
         Node lost =
                 node(
                         "10.0.0.2",
@@ -39,7 +43,7 @@ final class RedirectsTest {
                         LONG,
                         RaftRole.CANDIDATE,
                         Optional.empty());
-        assertThat(redirects(THIS, lost).redirect("client")).isEmpty();
+        assertThat(redirect(redirects(THIS, lost), "client")).isEmpty();
         Node dead =
                 node(
                         "10.0.0.3",
@@ -48,11 +52,11 @@ final class RedirectsTest {
                         LONG,
                         RaftRole.LEADER,
                         Optional.of(LEADER));
-        assertThat(redirects(THIS, dead).redirect("client")).isEmpty();
+        assertThat(redirect(redirects(THIS, dead), "client")).isEmpty();
     }
 
     @Test
-    void namesTheLeader() {
+    void namesEachNodeThatCanAnswerInTurn() {
         Node follower =
                 node(
                         "10.0.0.2",
@@ -61,7 +65,9 @@ final class RedirectsTest {
                         LONG,
                         RaftRole.FOLLOWER,
                         Optional.of(LEADER));
-        assertThat(target(redirects(THIS, follower, leader("10.0.0.3")))).isEqualTo("10.0.0.3");
+        Redirects redirects = redirects(THIS, follower, leader("10.0.0.3"));
+        assertThat(List.of(target(redirects), target(redirects), target(redirects)))
+                .containsExactly("10.0.0.2", "10.0.0.3", "10.0.0.2");
     }
 
     @Test
@@ -72,13 +78,73 @@ final class RedirectsTest {
     @Test
     void keepsAClientThatComesBackAgainAndAgain() {
         Redirects redirects = redirects(THIS, leader("10.0.0.1"));
-        for (int times = 0; times < 5; times++) {
-            assertThat(redirects.redirect("client")).isPresent();
+        for (int times = 0; times < 8; times++) {
+            assertThat(redirect(redirects, "client")).isPresent();
         }
-        assertThat(redirects.redirect("client")).isEmpty();
-        assertThat(redirects.redirect("another")).isPresent();
+        RecordingClient back = connect(redirects, "client");
+        assertThat(redirects.redirect(back)).isEmpty();
+        assertThat(redirect(redirects, "another")).isPresent();
         runtime.pass(Duration.ofSeconds(31));
-        assertThat(redirects.redirect("client")).isPresent();
+        assertThat(redirects.redirect(back)).isPresent();
+    }
+
+    @Test
+    void movesAllClientsAtAPaceWhileTheNodeIsNotReady() {
+        Node follower =
+                node(
+                        "10.0.0.2",
+                        OTHER,
+                        PeerLiveness.UP,
+                        LONG,
+                        RaftRole.FOLLOWER,
+                        Optional.of(LEADER));
+        Redirects redirects = redirects(THIS, follower, leader("10.0.0.3"));
+        List<Boolean> readiness = new ArrayList<>();
+        redirects.start(readiness::add);
+        List<RecordingClient> all =
+                Stream.generate(() -> connect(redirects, "one host")).limit(400).toList();
+        all.getFirst().hasInstances = true;
+        all.forEach(client -> client.onReset = () -> redirects.disconnected(client));
+        steps(40);
+        assertThat(all).allMatch(client -> client.targets.isEmpty());
+
+        unreadyReason = Optional.of(new Fault.Unavailable("sick", "wait"));
+        steps(28);
+        assertThat(redirects.progress()).isEqualTo(new MoveProgress(false, 200));
+        steps(20);
+        assertThat(redirects.progress()).isEqualTo(new MoveProgress(true, 0));
+        assertThat(all).filteredOn(one -> one.targets.equals(List.of("10.0.0.2"))).hasSize(200);
+        assertThat(all).filteredOn(one -> one.targets.equals(List.of("10.0.0.3"))).hasSize(200);
+
+        unreadyReason = Optional.empty();
+        steps(1);
+        assertThat(readiness).containsExactly(false, true);
+    }
+
+    @Test
+    void stopsMovingAClientThatKnowsOnlyThisNode() {
+        Redirects redirects = redirects(THIS, leader("10.0.0.2"));
+        redirects.start(_ -> {});
+        unreadyReason = Optional.of(new Fault.Unavailable("sick", "wait"));
+        RecordingClient client = connect(redirects, "client");
+        int moves = 0;
+        for (int step = 0; step < 1_000; step++) {
+            steps(1);
+            if (!client.targets.isEmpty()) {
+                RecordingClient before = client;
+                client = connect(redirects, "client");
+                redirects.disconnected(before);
+                moves++;
+            }
+        }
+        assertThat(moves).isEqualTo(8);
+        assertThat(redirects.progress()).isEqualTo(new MoveProgress(true, 1));
+    }
+
+    private void steps(int count) {
+        for (int i = 0; i < count; i++) {
+            runtime.pass(Duration.ofMillis(250));
+        }
     }
 
     @Test
@@ -99,7 +165,7 @@ final class RedirectsTest {
                         MOMENT,
                         RaftRole.UNKNOWN,
                         Optional.of(LEADER));
-        assertThat(redirects(THIS, follower, dead).redirect("client")).isEmpty();
+        assertThat(redirect(redirects(THIS, follower, dead), "client")).isEmpty();
         Node cut =
                 node(
                         "10.0.0.3",
@@ -114,12 +180,12 @@ final class RedirectsTest {
     @Test
     void closesTheConnectionOfAClientThatIgnoresItsRedirect() {
         Redirects redirects = redirects(THIS, leader("10.0.0.2"));
-        RecordingClient ignoring = new RecordingClient("ignoring");
-        RecordingClient leaving = new RecordingClient("leaving");
-        RecordingClient providing = new RecordingClient("providing");
+        RecordingClient ignoring = connect(redirects, "ignoring");
+        RecordingClient leaving = connect(redirects, "leaving");
+        RecordingClient providing = connect(redirects, "providing");
         List<RecordingClient> all = List.of(ignoring, leaving, providing);
         all.forEach(client -> assertThat(redirects.redirect(client)).isPresent());
-        leaving.closed = true;
+        redirects.disconnected(leaving);
         providing.hasInstances = true;
         runtime.pass(Duration.ofSeconds(4));
         assertThat(all).allMatch(client -> client.reasons.isEmpty());
@@ -129,9 +195,10 @@ final class RedirectsTest {
 
     private static final class RecordingClient implements Redirects.Client {
         private final String origin;
-        private Optional<Redirects.Redirect> redirect = Optional.empty();
+        private final List<String> targets = new ArrayList<>();
+        private Runnable onReset = () -> {};
         private boolean hasInstances;
-        private boolean closed;
+
         private final List<String> reasons = new ArrayList<>();
 
         RecordingClient(String origin) {
@@ -149,18 +216,9 @@ final class RedirectsTest {
         }
 
         @Override
-        public Optional<Redirects.Redirect> redirect() {
-            return redirect;
-        }
-
-        @Override
-        public void startRedirect(Redirects.Redirect where) {
-            redirect = Optional.of(where);
-        }
-
-        @Override
-        public boolean isClosed() {
-            return closed;
+        public void reset(Optional<NodeAddress> target) {
+            targets.add(target.map(NodeAddress::host).orElse("any"));
+            onReset.run();
         }
 
         @Override
@@ -172,16 +230,24 @@ final class RedirectsTest {
     private Redirects redirects(Node... nodes) {
         ClusterView view =
                 () -> new Cluster(SELF, false, Optional.of("c"), List.of(nodes), Optional.empty());
-        return new Redirects(runtime, view);
+        return new Redirects(runtime, view, () -> unreadyReason);
+    }
+
+    private static RecordingClient connect(Redirects redirects, String origin) {
+        RecordingClient client = new RecordingClient(origin);
+        redirects.connected(client);
+        return client;
+    }
+
+    private static Optional<Redirects.Redirect> redirect(Redirects redirects, String origin) {
+        return redirects.redirect(connect(redirects, origin));
     }
 
     private static String target(Redirects redirects) {
-        return redirects
-                .redirect("client")
-                .orElseThrow()
-                .target()
-                .map(NodeAddress::host)
-                .orElse("any");
+        RecordingClient client = connect(redirects, "client");
+        return redirects.redirect(client).orElseThrow().isSent()
+                ? client.targets.getFirst()
+                : "any";
     }
 
     private static Node leader(String host) {

@@ -1,0 +1,117 @@
+package dev.pharos.server.api.node;
+
+import static dev.pharos.server.api.endpoint.Access.ADMIN;
+import static dev.pharos.server.api.endpoint.Field.raw;
+import static dev.pharos.server.api.endpoint.Field.text;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.spi.ClusterView;
+import dev.pharos.server.spi.ListPreview;
+import dev.pharos.server.spi.Maintenance;
+import dev.pharos.server.spi.NodeAddress;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * Checks a list of nodes, moves the lead, and drains this node. Nacos has none of these.
+ *
+ * @param maintenance absent on a standalone node
+ * @param moves returns how far the move of the gRPC clients has come
+ */
+public record MaintenanceEndpoints(
+        ClusterView view,
+        Optional<Maintenance> maintenance,
+        Supplier<Maintenance.MoveProgress> moves)
+        implements Endpoints {
+    private static final String DRAIN = "/v3/admin/core/cluster/drain";
+    private static final Param<Optional<String>> LIST =
+            raw("list").about("text of a cluster.conf; by default that of this node").optional();
+    private static final Param<Optional<NodeAddress>> TO =
+            text("to")
+                    .about("ip:port of the new leader; by default a follower without trouble")
+                    .as(text -> ConnectedClients.address("to", text))
+                    .optional();
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                post(
+                                ADMIN,
+                                "Shows what a list of nodes would do, and changes nothing;"
+                                        + " not in Nacos")
+                        .at("/v3/admin/core/cluster/check")
+                        .takes(LIST)
+                        .blocking(request -> show(cluster().preview(request.get(LIST)))),
+                post(ADMIN, "Moves the lead, asked at any node; not in Nacos")
+                        .at("/v3/admin/core/cluster/leader")
+                        .takes(TO)
+                        .async(this::transfer),
+                post(ADMIN, "Drains this node; repeat it until it answers drained; not in Nacos")
+                        .at(DRAIN)
+                        .immediate(_ -> drain()),
+                delete(ADMIN, "Ends the drain of this node; not in Nacos")
+                        .at(DRAIN)
+                        .immediate(_ -> undoDrain()));
+    }
+
+    private Maintenance cluster() {
+        return maintenance.orElseThrow(
+                () ->
+                        new FaultException(
+                                new Fault.FailedPrecondition(
+                                        "node",
+                                        view.now().ownNode().address().toString(),
+                                        "runs standalone, so there is no other node")));
+    }
+
+    private static HttpResponse show(ListPreview preview) {
+        return Results.object(
+                json ->
+                        json.objects("nodes", preview.nodes(), MaintenanceEndpoints::node)
+                                .number("members", preview.members())
+                                .number("majority", preview.majority())
+                                .texts("mistakes", preview.mistakes()));
+    }
+
+    private static void node(JsonWriter json, ListPreview.Node node) {
+        json.text("address", node.address().toString())
+                .text("change", node.change().name().toLowerCase(Locale.ROOT))
+                .text("detail", node.detail());
+    }
+
+    private CompletionStage<HttpResponse> transfer(Request request) {
+        return cluster()
+                .transferLeader(request.get(TO))
+                .thenApply(
+                        leader -> Results.object(json -> json.text("leader", leader.toString())));
+    }
+
+    private HttpResponse drain() {
+        cluster().drain();
+        Maintenance.MoveProgress progress = moves.get();
+        boolean leads = view.now().isLeading();
+        String warning = cluster().majorityWarning().orElse("");
+        return Results.object(
+                json ->
+                        json.flag("drained", progress.isDone() && !leads)
+                                .flag("leads", leads)
+                                .number("clients", progress.clients())
+                                .text("warning", warning));
+    }
+
+    private HttpResponse undoDrain() {
+        cluster().undoDrain();
+        return Results.ok();
+    }
+}

@@ -1,0 +1,72 @@
+package dev.pharos.server.cli;
+
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.client.NodeClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Command {@code drain}: prepares a node of a cluster for a stop. */
+@Command(
+        name = "drain",
+        description =
+                "Prepare a node for a stop: turn its readiness off, hand the lead over, and"
+                        + " move its"
+                        + " clients to other nodes. Exits with 1 if a stop is not safe yet.",
+        footer = {"", "Examples:", "  pharos drain && sh bin/shutdown.sh", "  pharos drain --undo"})
+final class DrainCli implements Callable<Integer> {
+    private static final String PATH = "/v3/admin/core/cluster/drain";
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration POLL = Duration.ofMillis(250);
+
+    @Mixin private TargetNode target = new TargetNode();
+    @Mixin private OutputFormat format = new OutputFormat();
+
+    @Option(names = "--undo", description = "Make the node ready again, as a restart does too.")
+    private boolean undo;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        NodeClient node = target.node();
+        if (undo) {
+            node.object(node.delete(PATH, Map.of()));
+            format.out().println(format.json() ? "{\"drained\":false}" : "no longer drained");
+            return 0;
+        }
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        JsonObject state = ClusterCli.post(node, PATH, Map.of());
+        while (!state.flag("drained", false) && System.nanoTime() - deadline < 0) {
+            Thread.sleep(POLL);
+            state = ClusterCli.post(node, PATH, Map.of());
+        }
+        format.out().println(format.json() ? state.json() : describe(state));
+        boolean isSafe = state.flag("drained", false) && state.text("warning", "").isEmpty();
+        return isSafe ? 0 : CliMain.NEGATIVE;
+    }
+
+    private static String describe(JsonObject state) {
+        long clients = state.number("clients", 0);
+        if (!state.flag("drained", false)) {
+            return "not drained after "
+                    + TIMEOUT.toSeconds()
+                    + " s: the node "
+                    + (state.flag("leads", false) ? "still leads and " : "")
+                    + "has "
+                    + clients
+                    + " gRPC clients; the drain goes on until pharos drain --undo (see pharos"
+                    + " status)";
+        }
+        String warning = state.text("warning", "");
+        return "drained"
+                + (clients == 0
+                        ? ""
+                        : "; "
+                                + clients
+                                + " gRPC clients keep coming back, and may know no other node")
+                + (warning.isEmpty() ? "; the node can be stopped" : "; but " + warning);
+    }
+}

@@ -1,0 +1,163 @@
+package dev.pharos.testkit.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.testkit.client.ShippedProxy.Kind;
+import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Curl;
+import dev.pharos.testkit.cluster.NodeCluster;
+import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.RaftRoles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests that nodes can be drained and restarted without a failed call or a missing instance. */
+@ResourceLock("clients, third lane")
+@Order(1)
+final class MaintenanceClientIT {
+    private static final Path FOLDER = Path.of("target", "clients", "maintenance");
+    private static final String READINESS = "/v1/console/health/readiness";
+
+    /** Rounds that last longer than the instances of a moving client are kept. */
+    private static final int ROUNDS_AFTER_A_MOVE = 44;
+
+    @Test
+    void restartsTheLeaderBehindNginx() throws IOException {
+        underLoad(
+                Kind.NGINX,
+                "leader",
+                1,
+                (cluster, clients) -> restart(cluster.awaitLeader(), clients));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Kind.class)
+    @Tag("all")
+    void restartsEveryNode(Kind kind) throws IOException {
+        underLoad(
+                kind,
+                kind.name(),
+                2,
+                (cluster, clients) -> {
+                    cluster.nodes().forEach(node -> restart(node, clients));
+                    clients.getFirst().awaitRounds(ROUNDS_AFTER_A_MOVE);
+                });
+    }
+
+    @Test
+    @Tag("all")
+    void keepsClientsThatKnowOnlyTheDrainedNode() throws IOException {
+        Path folder = FOLDER.resolve("single");
+        try (NodeCluster cluster = NodeCluster.start(folder, 3)) {
+            NodeProcess node = cluster.awaitLeader();
+            run(
+                    node.address(),
+                    folder,
+                    1,
+                    clients -> {
+                        assertThat(pharos(node, "drain").text())
+                                .contains("2 gRPC clients keep coming back");
+                        Set<String> settled = connections(node);
+                        clients.getFirst().awaitRounds(ROUNDS_AFTER_A_MOVE);
+                        assertThat(connections(node)).isEqualTo(settled);
+                    });
+        }
+    }
+
+    private static Set<String> connections(NodeProcess node) {
+        try (Curl curl = new Curl(node.address())) {
+            return Pattern.compile("\"connectionId\":\"[^\"]+")
+                    .matcher(curl.ask("GET", "/v2/core/loader/current"))
+                    .results()
+                    .map(MatchResult::group)
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    private static void restart(NodeProcess node, List<BusyClient> clients) {
+        assertThat(pharos(node, "drain"))
+                .isEqualTo(new CliProcess.Result(0, "drained; the node can be stopped"));
+        try (Curl curl = new Curl(node.address())) {
+            assertThat(curl.send("GET", READINESS).statusCode()).isEqualTo(503);
+            assertThat(RaftRoles.seenBy(curl).leader().orElseThrow().address())
+                    .isNotEqualTo(node.address());
+        }
+        node.stop();
+        node.restart();
+        try (Curl curl = new Curl(node.address())) {
+            await().until(curl::takesPart);
+        }
+        clients.forEach(client -> client.awaitRounds(4));
+    }
+
+    private static CliProcess.Result pharos(NodeProcess node, String command) {
+        return CliProcess.types(command, "--data", node.folder().resolve("data").toString());
+    }
+
+    private static void underLoad(
+            Kind kind,
+            String name,
+            int grpcClients,
+            BiConsumer<NodeCluster, List<BusyClient>> maintenance)
+            throws IOException {
+        assumeThat(kind.isInstalled()).as("%s is installed", kind).isTrue();
+        Path folder = FOLDER.resolve(name);
+        try (NodeCluster cluster = NodeCluster.start(folder, 3);
+                ShippedProxy proxy =
+                        new ShippedProxy(kind, folder.resolve("proxy"), cluster.nodes())) {
+            for (NodeProcess node : cluster.nodes()) {
+                try (Curl curl = new Curl(node.address())) {
+                    ClientFixture.warm(curl);
+                }
+            }
+            run(
+                    proxy.address(),
+                    folder,
+                    grpcClients,
+                    clients -> maintenance.accept(cluster, clients));
+        }
+    }
+
+    private static void run(
+            String server, Path folder, int grpcClients, Consumer<List<BusyClient>> maintenance)
+            throws IOException {
+        List<BusyClient> clients = new ArrayList<>();
+        Set<String> all = new TreeSet<>();
+        try {
+            for (int i = 0; i <= grpcClients; i++) {
+                ClientRelease release = i == 0 ? ClientRelease.NACOS_1_4 : ClientRelease.NACOS_2_5;
+                String ip = "127.0.9." + (i + 1);
+                clients.add(new BusyClient(release, server, folder, ip));
+                all.add(ip + ":8080");
+            }
+            clients.forEach(BusyClient::open);
+            for (BusyClient client : clients) {
+                client.start(all);
+            }
+            clients.forEach(client -> client.awaitRounds(2));
+            maintenance.accept(clients);
+            for (BusyClient client : clients) {
+                client.verify();
+            }
+        } finally {
+            clients.forEach(BusyClient::close);
+        }
+    }
+}
