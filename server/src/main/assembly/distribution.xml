@@ -52,6 +52,7 @@
             <outputDirectory>deploy</outputDirectory>
             <includes>
                 <include>Dockerfile</include>
+                <include>haproxy.cfg</include>
                 <include>nginx.conf</include>
                 <include>pharos.service</include>
             </includes>

@@ -94,12 +94,20 @@ public sealed interface EphemeralCommand {
      *
      * @param after the last service, in their order, that the client was already removed from
      * @param max maximum number of services in this step
+     * @param moves whether the client was asked to move to another node; its instances then stay
+     *     for a moment, until it has registered them there
      */
-    record Disconnect(ClientId client, Optional<ServiceName> after, int max, long atMillis)
+    record Disconnect(
+            ClientId client, Optional<ServiceName> after, int max, boolean moves, long atMillis)
             implements EphemeralCommand {
         /** Removes the client from all services. */
         public Disconnect(ClientId client, long atMillis) {
-            this(client, Optional.empty(), Integer.MAX_VALUE, atMillis);
+            this(client, false, atMillis);
+        }
+
+        /** Ends the connection for all services. */
+        public Disconnect(ClientId client, boolean moves, long atMillis) {
+            this(client, Optional.empty(), Integer.MAX_VALUE, moves, atMillis);
         }
     }
 

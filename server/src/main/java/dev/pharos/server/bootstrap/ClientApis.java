@@ -38,6 +38,7 @@ record ClientApis(
                 new RpcDispatcher.Services(
                         runtime,
                         info.view(),
+                        info.readiness(),
                         services.instances(),
                         services.catalog(),
                         services.subscriptions(),

@@ -44,9 +44,11 @@ import dev.pharos.server.api.node.ClusterEndpoints;
 import dev.pharos.server.api.node.ConnectedClients;
 import dev.pharos.server.api.node.LoaderEndpoints;
 import dev.pharos.server.api.node.LogLevelEndpoints;
+import dev.pharos.server.api.node.MaintenanceEndpoints;
 import dev.pharos.server.api.node.NodeHealth;
 import dev.pharos.server.api.node.RaftEndpoints;
 import dev.pharos.server.api.node.RaftStateEndpoints;
+import dev.pharos.server.api.node.RemovalGate;
 import dev.pharos.server.api.node.ServerState;
 import dev.pharos.server.api.node.StateEndpoints;
 import dev.pharos.server.api.response.ConfigErrorResponder;
@@ -94,6 +96,9 @@ final class HttpApis {
     /** Operations that are the same at both ports. */
     private final List<Operation> common = new ArrayList<>();
 
+    /** Operations on services and configurations, which a removed node refuses. */
+    private final List<Operation> ofClients = new ArrayList<>();
+
     private final List<Operation> operations = new ArrayList<>();
 
     /**
@@ -114,7 +119,7 @@ final class HttpApis {
                 new NodeHealth(
                         apis::refusal,
                         services.staleReason(),
-                        info.unreadyReason(),
+                        info.readiness()::unreadyReason,
                         info.findings()::now);
         AccountServices accounts = services.accounts();
         this.authenticator =
@@ -143,11 +148,12 @@ final class HttpApis {
                         new ConfigImportService(services.configs(), services.namespaces()),
                         bodies);
 
-        common.addAll(naming(clients, apis.udpSubscriptions()));
-        common.addAll(configs(clients, bodies, transfers));
-        common.addAll(Operation.of("MCP servers", new McpEndpoints(apis.mcpServers())));
+        ofClients.addAll(naming(clients, apis.udpSubscriptions()));
+        ofClients.addAll(configs(clients, bodies, transfers));
+        ofClients.addAll(Operation.of("MCP servers", new McpEndpoints(apis.mcpServers())));
+        common.addAll(ofClients);
         common.addAll(accounts(accounts));
-        common.addAll(nodes(new ConnectedClients(info.view(), clients, connected)));
+        common.addAll(nodes(new ConnectedClients(info.view(), clients, connected), payloads));
         common.addAll(
                 Operation.of(
                         "Web console",
@@ -199,7 +205,7 @@ final class HttpApis {
                 "Configurations",
                 new ConfigWriteEndpoints(configs),
                 new ConfigContentEndpoints(configs),
-                new LongPolls(runtime, configs),
+                new LongPolls(runtime, configs, info.readiness()),
                 new ConfigReadEndpoints(configs, bodies),
                 new HistoryEndpoints(configs),
                 new TransferEndpoints(transfers, runtime.tasks()),
@@ -219,10 +225,12 @@ final class HttpApis {
                 new AuditEndpoints(accounts.audit()));
     }
 
-    private List<Operation> nodes(ConnectedClients connected) {
+    private List<Operation> nodes(ConnectedClients connected, RpcDispatcher payloads) {
         return Operation.of(
                 "Nodes",
                 new ClusterEndpoints(runtime, info.view(), info.formation()),
+                new MaintenanceEndpoints(
+                        info.view(), info.maintenance(), payloads.redirects()::progress),
                 new RaftEndpoints(info.view(), services.raft()),
                 new RaftStateEndpoints(runtime, info.view(), services.catalog()),
                 new LoaderEndpoints(connected),
@@ -275,6 +283,9 @@ final class HttpApis {
 
     private Route route(Operation operation, String context) {
         Route route = operation.route(context, authenticator.of(operation, context));
+        if (ofClients.contains(operation)) {
+            route = new RemovalGate(info.readiness()).over(route);
+        }
         if (operation.api() == Api.NAMING_V1) {
             Route gated = new NamingGate(services.settings()).over(route);
             return new LinearizableReads(services.barrier(), runtime.tasks()).over(gated);

@@ -1,6 +1,5 @@
 package dev.pharos.server.bootstrap;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.grpc.GrpcServer;
 import dev.pharos.server.api.grpc.PayloadHandler;
@@ -14,6 +13,7 @@ import dev.pharos.server.api.udp.UdpSubscriptions;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
+import dev.pharos.server.cluster.ClusterMaintenance;
 import dev.pharos.server.cluster.StandaloneCluster;
 import dev.pharos.server.cluster.TroubleHandler;
 import dev.pharos.server.cluster.replication.EphemeralReplication;
@@ -42,6 +42,7 @@ import dev.pharos.server.spi.NacosAccounts;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Prober;
+import dev.pharos.server.spi.Readiness;
 import dev.pharos.server.spi.StateMemoryLimits;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.LevelGate;
@@ -58,7 +59,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /**
  * Builds and runs one node with plain constructors, in the order in which its parts start; closing
@@ -111,6 +111,10 @@ public final class NodeAssembly implements AutoCloseable {
                 new LevelGate(
                         components.cluster().map(ClusterRuntime::levels).orElse(MemberLevels.ALONE),
                         stateMachines);
+        components
+                .cluster()
+                .ifPresent(
+                        cluster -> cluster.membership().requireLevel(stateMachines.level()::get));
         DurableLog log = restoreState(storage, stateMachines).behind(gate);
         components
                 .ephemeralSnapshot()
@@ -186,6 +190,10 @@ public final class NodeAssembly implements AutoCloseable {
             start(grpc, ports);
             closing.push(() -> http.drain(DRAIN));
             http.start(ports.httpSocket(), ListenPorts.KEY, httpTls);
+            if (components.cluster().isPresent()) {
+                payloads.redirects().start(http::setKeepsAlive);
+                closing.push(payloads.redirects()::close);
+            }
             ConsoleListener.start(
                             settings,
                             () -> http(loops, httpApis.consoleRouter()),
@@ -375,11 +383,19 @@ public final class NodeAssembly implements AutoCloseable {
                         components.cluster().map(ClusterRuntime::link),
                         new ConsoleSources.Watched(
                                 view, log, components.findings(), dispatcher, meters.push()));
+        Optional<TroubleHandler> trouble = handleTrouble(log, stateMachines);
         return new NodeInfo(
                 endpoints,
                 settings,
                 view,
-                handleTrouble(log, stateMachines),
+                trouble.map(Readiness.class::cast).orElse(Readiness.ALWAYS),
+                trouble.map(
+                        handler ->
+                                ClusterMaintenance.open(
+                                        runtime,
+                                        components.cluster().orElseThrow().membership(),
+                                        handler,
+                                        log.raft())),
                 connections ->
                         clientDirectory(
                                 new LocalClients(
@@ -397,10 +413,10 @@ public final class NodeAssembly implements AutoCloseable {
                 console);
     }
 
-    /** Returns why clients should use another node. */
-    private Supplier<Optional<Fault>> handleTrouble(DurableLog log, StateMachines stateMachines) {
+    /** Starts to handle the trouble of a cluster's node. */
+    private Optional<TroubleHandler> handleTrouble(DurableLog log, StateMachines stateMachines) {
         if (components.cluster().isEmpty() || log.health().isEmpty()) {
-            return Optional::empty;
+            return Optional.empty();
         }
         TroubleHandler handler =
                 components
@@ -412,7 +428,7 @@ public final class NodeAssembly implements AutoCloseable {
                                         log.refusal(), log.health().get(), log.raft()));
         closing.push(handler::close);
         stateMachines.refuseOutdatedReadsWhile(() -> handler.unreadyReason().isPresent());
-        return handler::unreadyReason;
+        return Optional.of(handler);
     }
 
     private ClientDirectory clientDirectory(ClientDirectory here) {

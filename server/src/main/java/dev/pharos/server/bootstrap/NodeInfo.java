@@ -1,12 +1,13 @@
 package dev.pharos.server.bootstrap;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.FormationControl;
+import dev.pharos.server.spi.Maintenance;
+import dev.pharos.server.spi.Readiness;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -14,7 +15,8 @@ import java.util.function.Supplier;
 /**
  * Information of this node that the APIs report.
  *
- * @param unreadyReason why clients should use another node
+ * @param readiness whether clients should use another node
+ * @param maintenance absent on a standalone node
  * @param clientDirectory creates the directory of clients on all nodes, given the connections of
  *     this one
  * @param metrics page of metrics for Prometheus; blocks for a moment
@@ -24,7 +26,8 @@ record NodeInfo(
         AdvertisedEndpoints endpoints,
         Settings settings,
         ClusterView view,
-        Supplier<Optional<Fault>> unreadyReason,
+        Readiness readiness,
+        Optional<Maintenance> maintenance,
         Function<ClientDirectory.Connections, ClientDirectory> clientDirectory,
         FormationControl formation,
         Findings findings,

@@ -49,6 +49,7 @@ public final class ClusterCheck {
         ClusterObservation observation = status.observation();
         List<Finding> all = new ArrayList<>(new ClusterFindings(observation).all(runtime.millis()));
         list.finding().ifPresent(all::add);
+        all.addAll(membership.obstacles(observation));
         if (!observation.hasLeader()) {
             Finding reason = NoLeaderReason.explain(status).finding();
             // The last resort is for operators, and not for the 503 that every client gets.

@@ -78,6 +78,11 @@ public final class SeedListWatcher {
         return finding;
     }
 
+    /** Returns the reader of the list. */
+    SeedListReader reader() {
+        return reader;
+    }
+
     /** Starts to read the list again at intervals, and runs {@code changed} after each change. */
     void start(Runnable changed) {
         if (!closed) {

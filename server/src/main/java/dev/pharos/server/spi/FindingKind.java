@@ -160,6 +160,32 @@ public enum FindingKind {
             "{place} 的时钟与 {others} 相差约 {minutes} 分钟；登录可能提前或延迟失效，记录的时间也不准确",
             "synchronize the clocks of the machines with NTP; no restart is needed",
             "请用 NTP 同步各机器的时钟，无需重启"),
+    RELEASE_TOO_EARLY(
+            "version-cannot-join",
+            "{place} is not added: it runs an earlier release, which cannot read the data of"
+                    + " this cluster",
+            "{place} 未被加入：它运行的版本较旧，无法读取本集群的数据",
+            "upgrade that node",
+            "请升级该节点"),
+    REPLACEMENT_AWAITED(
+            "removal-waits",
+            "{place} is not removed until {nodes} has joined",
+            "在 {nodes} 加入之前，不会移除 {place}",
+            "start the new node, or take it out of all lists",
+            "请启动新节点，或从所有列表中删除它"),
+    MAJORITY_AWAITED(
+            "removal-waits",
+            "{place} is not removed until a majority of the remaining members runs",
+            "在其余成员的多数运行之前，不会移除 {place}",
+            "start the members that are down",
+            "请启动已停止的成员"),
+    NODE_REMOVED(
+            "node-removed",
+            "node {place} was removed from the cluster {cluster}",
+            "节点 {place} 已从集群 {cluster} 中移除",
+            "use another node, and stop this one; to take it back, add {entry} to the list of"
+                    + " a member",
+            "请改用其他节点并停止本节点；如需恢复，请将 {entry} 加入任一成员的列表"),
     NODE_IN_TROUBLE(
             "node-in-trouble",
             "{trouble}",

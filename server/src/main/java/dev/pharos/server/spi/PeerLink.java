@@ -23,7 +23,9 @@ public interface PeerLink {
         REPLICATION(4),
         CLIENT_QUERY(5),
         DATABASE_CHANGE(6),
-        INSTANCE_RECORDS(7);
+        INSTANCE_RECORDS(7),
+        MEMBER_LOOKUP(8),
+        LEADER_TRANSFER(9);
 
         private final int number;
 

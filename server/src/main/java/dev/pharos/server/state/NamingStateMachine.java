@@ -175,8 +175,7 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
     /** Applies a command of a client that this node owns. */
     public CompletionStage<NamingOutcome> submit(EphemeralCommand command) {
         return switch (command) {
-            case EphemeralCommand.Disconnect gone ->
-                    disconnect(gone.client(), Optional.empty(), gone.atMillis());
+            case EphemeralCommand.Disconnect gone -> disconnect(gone, Optional.empty());
             case EphemeralCommand.Renew _ when isResuming() ->
                     CompletableFuture.completedStage(NamingOutcome.DONE);
             default -> queue.post(() -> apply(command));
@@ -198,8 +197,10 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
      * @param after the last service that the client was already removed from
      */
     private CompletionStage<NamingOutcome> disconnect(
-            ClientId client, Optional<ServiceName> after, long atMillis) {
-        var part = new EphemeralCommand.Disconnect(client, after, PART_MAX, atMillis);
+            EphemeralCommand.Disconnect gone, Optional<ServiceName> after) {
+        var part =
+                new EphemeralCommand.Disconnect(
+                        gone.client(), after, PART_MAX, gone.moves(), gone.atMillis());
         return queue.post(
                         () -> {
                             Optional<ServiceName> last = state.lastServiceOf(part);
@@ -210,7 +211,7 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
                         last ->
                                 last.isEmpty()
                                         ? CompletableFuture.completedStage(NamingOutcome.DONE)
-                                        : onLoop(() -> disconnect(client, last, atMillis)));
+                                        : onLoop(() -> disconnect(gone, last)));
     }
 
     /**

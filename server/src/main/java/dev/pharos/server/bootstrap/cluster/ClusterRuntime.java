@@ -285,6 +285,11 @@ public final class ClusterRuntime implements AutoCloseable {
         return TroubleHandler.start(runtime, membership, sources);
     }
 
+    /** Returns the membership of this node. */
+    public ClusterMembership membership() {
+        return membership;
+    }
+
     /** Returns the explanation for a missing leader. */
     public NoLeaderReason noLeader() {
         return membership.noLeader();

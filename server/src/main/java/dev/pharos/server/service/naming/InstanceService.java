@@ -312,18 +312,22 @@ public final class InstanceService {
     /**
      * Removes the instances of an ended connection. Retries until that succeeds, because no client
      * would repeat it.
+     *
+     * @param moves whether the client was asked to move to another node
      */
-    public void disconnect(ClientId connection) {
+    public void disconnect(ClientId connection, boolean moves) {
         connections.remove(connection);
         if (ignoresDisconnects) {
             return;
         }
         CompletionStage<Void> done =
-                writer.append(new Disconnect(connection, runtime.steadyMillis()));
+                writer.append(new Disconnect(connection, moves, runtime.steadyMillis()));
         done.exceptionally(
                 _ -> {
                     runtime.after(
-                            DISCONNECT_RETRY_DELAY, runtime.tasks(), () -> disconnect(connection));
+                            DISCONNECT_RETRY_DELAY,
+                            runtime.tasks(),
+                            () -> disconnect(connection, moves));
                     return null;
                 });
     }

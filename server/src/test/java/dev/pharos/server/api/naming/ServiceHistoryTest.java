@@ -185,7 +185,7 @@ final class ServiceHistoryTest {
     @Test
     void namesTheConnectionThatHasEnded() {
         done(b.instances.register(SCRIPT, ORDERS, CONNECTION, List.of(ONE)));
-        b.instances.disconnect(CONNECTION);
+        b.instances.disconnect(CONNECTION, false);
 
         assertThat(events(""))
                 .containsExactly(
