@@ -68,8 +68,9 @@ public record DataFolderStorage(
             join(log, cluster.get(), hasData);
             awaitCatchUp(runtime, log, cluster.get(), state);
         }
+        NamedRefusals named = new NamedRefusals(cluster.map(one -> one.self().address()));
         return new DurableLog(
-                log, log, log, cluster.map(_ -> log.health()), log::status, log::refusal);
+                named.of(log), log, log, cluster.map(_ -> log.health()), log::status, log::refusal);
     }
 
     private static void join(RaftLog log, ClusterRuntime cluster, boolean hasData)

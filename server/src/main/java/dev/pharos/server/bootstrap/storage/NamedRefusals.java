@@ -13,21 +13,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Puts the name of a cluster's node into the refusals of its database, as callers may reach the
- * node through a proxy.
+ * Puts the name of a cluster's node into the refusals of its logs and its database, as callers may
+ * reach the node through a proxy.
  *
  * @param node absent if the node runs alone
  */
 record NamedRefusals(Optional<NodeAddress> node) {
     private static final String PREFIX = "node ";
 
-    /** Refusals of the replicated log name their node already, which may be another one. */
+    /** Some refusals of the replicated log name their node already, which may be another one. */
     Fault name(Fault fault) {
-        return node.isPresent()
-                        && fault instanceof Fault.Unavailable(String cause, String remedy)
-                        && !cause.startsWith(PREFIX)
-                ? new Fault.Unavailable(PREFIX + node.get() + ": " + cause, remedy)
+        if (fault instanceof Fault.Unavailable(String cause, String remedy)) {
+            return new Fault.Unavailable(name(cause), remedy);
+        }
+        return fault instanceof Fault.Busy(String queue, long limit)
+                ? new Fault.Busy(name(queue), limit)
                 : fault;
+    }
+
+    private String name(String text) {
+        return node.isEmpty() || text.startsWith(PREFIX) ? text : PREFIX + node.get() + ": " + text;
     }
 
     CatchUpStatus of(CatchUpStatus status) {
@@ -37,6 +42,9 @@ record NamedRefusals(Optional<NodeAddress> node) {
     }
 
     CommandLog of(CommandLog log) {
+        if (node.isEmpty()) {
+            return log;
+        }
         return new CommandLog() {
             @Override
             public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
@@ -60,7 +68,6 @@ record NamedRefusals(Optional<NodeAddress> node) {
                 failure ->
                         CompletableFuture.failedStage(
                                 StageFailures.fault(failure)
-                                        .filter(Fault.Unavailable.class::isInstance)
                                         .<Throwable>map(fault -> new FaultException(name(fault)))
                                         .orElse(failure)));
     }
