@@ -46,6 +46,9 @@ public final class ClusterCheck {
 
     List<Finding> run() {
         ClusterMembership.MembershipStatus status = membership.currentStatus();
+        if (membership.removedReason().isPresent()) {
+            return List.of(NoLeaderReason.explain(status).finding());
+        }
         ClusterObservation observation = status.observation();
         List<Finding> all = new ArrayList<>(new ClusterFindings(observation).all(runtime.millis()));
         list.finding().ifPresent(all::add);

@@ -37,6 +37,7 @@ record ClusterFindings(ClusterObservation observation) {
             differentList(seed).ifPresent(all::add);
             trouble(seed).ifPresent(all::add);
         }
+        drain(observation.ownAddress(), observation.own().trouble()).ifPresent(all::add);
         duplicate(observation.listedSeeds()).ifPresent(all::add);
         if (observation.isUnlisted()) {
             all.add(notListed());
@@ -177,7 +178,19 @@ record ClusterFindings(ClusterObservation observation) {
         return seed.report()
                 .map(NodeReport::trouble)
                 .filter(text -> !text.isEmpty() && observation.hasLeader())
-                .map(text -> FindingKind.NODE_IN_TROUBLE.at(seed.seed().address(), text));
+                .map(
+                        text ->
+                                drain(seed.seed().address(), text)
+                                        .orElseGet(
+                                                () ->
+                                                        FindingKind.NODE_IN_TROUBLE.at(
+                                                                seed.seed().address(), text)));
+    }
+
+    /** A drained node reports that as its trouble. */
+    private static Optional<Finding> drain(NodeAddress node, String trouble) {
+        return Optional.of(FindingKind.NODE_DRAINING.at(node))
+                .filter(one -> trouble.startsWith(one.cause()));
     }
 
     /** A clock that differs from those of all others, and of at least two, is the wrong one. */

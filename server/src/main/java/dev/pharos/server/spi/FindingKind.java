@@ -186,6 +186,12 @@ public enum FindingKind {
             "use another node, and stop this one; to take it back, add {entry} to the list of"
                     + " a member",
             "请改用其他节点并停止本节点；如需恢复，请将 {entry} 加入任一成员的列表"),
+    NODE_DRAINING(
+            "node-draining",
+            "node {place} is drained",
+            "节点 {place} 已被排空",
+            "use another node; `pharos drain --undo` there, or a restart, ends the drain",
+            "请改用其他节点；在该节点上执行 `pharos drain --undo` 或重启即可结束排空"),
     NODE_IN_TROUBLE(
             "node-in-trouble",
             "{trouble}",
@@ -439,7 +445,7 @@ public enum FindingKind {
             "port {port} is taken by {owner}",
             "端口 {port} 已被{owner}占用",
             "end that program, or choose another port with {key}",
-            "请结束该程序，或通过 {key} 改用其他端口"),
+            "请结束该程序，或改用其他端口：{key}"),
     FOLDER_LOCKED(
             "folder-locked",
             "a node already runs on the data folder {place}: {owner}",

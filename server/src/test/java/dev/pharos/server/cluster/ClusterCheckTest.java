@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -200,8 +201,21 @@ final class ClusterCheckTest {
 
         assertThat(awaitFinding(nodes.getFirst(), "node-in-trouble"))
                 .isEqualTo(FindingKind.NODE_IN_TROUBLE.at("127.0.0.1:3", "its disk is full"));
+        nodes.getLast().membership().reportTrouble("node 127.0.0.1:3 is drained; use another node");
+        for (TestNode node : nodes) {
+            assertThat(awaitFinding(node, "node-draining").place()).isEqualTo("127.0.0.1:3");
+        }
         nodes.getLast().membership().reportTrouble("");
         awaitNone(nodes.getFirst());
+    }
+
+    @Test
+    void removedNodeHasThatAsItsOnlyFinding() throws IOException {
+        TestNode removed = startThree().getLast();
+        IntStream.range(0, 3).forEach(place -> cluster.write(place, cluster.list(0, 1)));
+
+        awaitFinding(removed, "node-removed");
+        assertThat(findings(removed)).hasSize(1);
     }
 
     @Test
