@@ -177,7 +177,7 @@ final class EventRecorder {
             case EphemeralCommand.Renew _ -> Plain.HEARTBEAT;
             case EphemeralCommand.Disconnect gone ->
                     new EventReason.ConnectionEnded(gone.client().value());
-            case EphemeralCommand.Sweep sweep -> {
+            case EphemeralCommand.Sweep _ -> {
                 ClientId client = client(instance.address());
                 yield Optional.ofNullable(change.lastHeard().get(client))
                         .or(
@@ -185,7 +185,8 @@ final class EventRecorder {
                                         state.findHeartbeats(change.now().name(), client)
                                                 .map(NamingState.Heartbeats::silentSinceMillis))
                         .<EventReason>map(
-                                since -> new EventReason.NoHeartbeat(sweep.atMillis() - since))
+                                since ->
+                                        new EventReason.NoHeartbeat(runtime.steadyMillis() - since))
                         .orElse(Plain.CLIENT_NOT_BACK);
             }
         };

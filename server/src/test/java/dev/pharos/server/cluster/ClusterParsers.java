@@ -2,13 +2,20 @@ package dev.pharos.server.cluster;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.naming.HealthCheckState;
+import dev.pharos.core.naming.Instance;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.codec.CodecParsers;
 import dev.pharos.server.fuzz.Parser;
+import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.EventReason;
+import dev.pharos.server.spi.InstanceEvent;
+import dev.pharos.server.spi.InstanceRecords;
 import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.Prober;
 import dev.pharos.server.spi.RaftRole;
 import dev.pharos.server.spi.SeedNodes;
 import dev.pharos.server.spi.StateMemoryLimits;
@@ -64,6 +71,7 @@ public final class ClusterParsers {
                         .refusingWith(CodecException.class)
                         .refusingWith(FaultException.class),
                 queries(),
+                records(),
                 Parser.ofChecksummedFile("cluster-state", file, ClusterStateFile::open));
     }
 
@@ -83,5 +91,29 @@ public final class ClusterParsers {
                 };
         return CodecParsers.ofFields(
                 "client-query", readers, Collections.nCopies(readers.size(), sample));
+    }
+
+    private static Parser records() {
+        Instance.Address address = new Instance.Address("127.0.0.1", 80, "DEFAULT");
+        Prober.Outcome check = new Prober.Outcome(HealthCheckState.Result.REFUSED, 500);
+        List<Function<ByteReader, ?>> readers = new ArrayList<>();
+        List<Consumer<ByteWriter>> samples = new ArrayList<>();
+        for (EventReason reason :
+                List.of(
+                        new EventReason.Requested(Caller.NODE, "c"),
+                        new EventReason.NoHeartbeat(1),
+                        new EventReason.ConnectionEnded("c"),
+                        new EventReason.NodeOutOfReach(List.of(NODE)),
+                        new EventReason.Checked(check),
+                        new EventReason.Replicated(NODE, true),
+                        EventReason.Plain.HEARTBEAT)) {
+            InstanceEvent event = new InstanceEvent(1, address, InstanceEvent.Kind.REMOVED, reason);
+            readers.add(in -> InstanceRecordFields.event(in, 0));
+            samples.add(out -> InstanceRecordFields.event(out, event));
+        }
+        var contact = new InstanceRecords.Contact(address, Optional.of(1L), Optional.of(check));
+        readers.add(in -> InstanceRecordFields.contact(in, 0));
+        samples.add(out -> InstanceRecordFields.contact(out, contact));
+        return CodecParsers.ofFields("instance-records", readers, samples);
     }
 }

@@ -85,6 +85,13 @@ final class SocketProberTest {
     }
 
     @Test
+    void reportsTheStatusOfAFailedHttpCheck() {
+        var _ = serve("HTTP/1.1 500 Oops\r\n\r\n");
+        assertThat(outcome(http(Map.of()), TIMEOUT))
+                .isEqualTo(new Prober.Outcome(Result.REFUSED, 500));
+    }
+
+    @Test
     void timesOutOnASilentServer() {
         assertThat(check(http(Map.of()), BRIEF)).isEqualTo(Result.NO_RESPONSE);
     }
