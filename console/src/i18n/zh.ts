@@ -299,10 +299,6 @@ export const zh = {
   'Slow subscribers': '慢订阅者',
   'Some changes are refused now; the banner above says why.':
     '当前部分修改会被拒绝，原因见页面顶部。',
-  'Start the missing nodes. If most nodes are gone for good, stop this one and begin a new cluster from its data with `pharos backup last.backup` and `pharos restore last.backup --force --keep-database`, as docs/cluster.md describes.':
-    '请启动缺失的节点。如果多数节点已永久丢失，请停止本节点，按 docs/cluster.md 的说明用 `pharos backup last.backup` 和 `pharos restore last.backup --force --keep-database` 以其数据建立新集群。',
-  'Start the node, or take it out of the list of nodes if it is gone for good.':
-    '请启动该节点；如已永久下线，请将其从节点列表中移除。',
   'State of instances': '实例状态',
   Stop: '停止',
   'Stop at the first that exists': '终止导入',
@@ -424,8 +420,6 @@ export const zh = {
   '{done} written': '已写入 {done} 个',
   '{done} written, {left} not written': '已写入 {done} 个，{left} 个未写入',
   '{name} cannot be deleted yet': '暂时无法删除 {name}',
-  '{node} has been unreachable for {time}: {problem}':
-    '{node} 已 {time} 不可达：{problem}',
   '{rule} receives the content of all others again.':
     '{rule} 将重新收到与其他客户端相同的内容。',
   '{up} of {all} nodes reachable': '{all} 个节点中 {up} 个可达',

@@ -3,6 +3,8 @@ package dev.pharos.server.cluster;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.ClusterView;
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.MemberHealth;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RaftControl;
@@ -102,12 +104,8 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
                             "bring another node back first"));
         }
         LOG.info("draining");
-        drain =
-                Optional.of(
-                        new Fault.Unavailable(
-                                "node " + cluster.ownNode().address() + " is drained",
-                                "use another node; pharos drain --undo there, or a restart,"
-                                        + " ends the drain"));
+        Findings.Finding finding = FindingKind.NODE_DRAINING.at(cluster.ownNode().address());
+        drain = Optional.of(new Fault.Unavailable(finding.cause(), finding.remedy()));
     }
 
     void undoDrain() {
