@@ -25,7 +25,7 @@ const SENTENCES: [RegExp, string][] = [
   [/^remove-service service=(.+)$/, '删除服务 $1'],
   // Stored audit entries may have the second word.
   [/^update-(?:cluster|pool) service=(.+) (?:cluster|pool)=(.+)$/, '修改服务 $1 的集群 $2'],
-  [/^remove-override service=(.+) instance=(.+)$/, '清除服务 $1 的实例 $2 的覆盖设置'],
+  [/^remove-override service=(.+) instance=(.+)$/, '清除服务 $1 的实例 $2 的手动设置'],
   [/^(?:override|amend) service=(.+) instance=(.+) enabled=false$/, '下线服务 $1 的实例 $2'],
   [/^(?:override|amend) service=(.+) instance=(.+) enabled=true$/, '上线服务 $1 的实例 $2'],
   [/^(?:override|amend) service=(.+) instance=(.+)$/, '修改服务 $1 的实例 $2'],
