@@ -32,7 +32,8 @@ public record AddressFilter(String wanted) implements Predicate<Instance.Address
             return true;
         }
         String whole = ip + ":" + address.port();
-        return wanted.endsWith(".") || wanted.endsWith(":")
+        boolean isBeginning = wanted.endsWith(".") || wanted.endsWith(":");
+        return isBeginning
                 ? whole.regionMatches(true, 0, wanted, 0, wanted.length())
                 : whole.equalsIgnoreCase(wanted);
     }
