@@ -9,6 +9,7 @@ import dev.pharos.testkit.cluster.Folders;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.cluster.ShiftedClock;
+import dev.pharos.testkit.cluster.TestCertificate;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -55,6 +56,23 @@ final class DoctorFaultIT {
             node.kill();
             node.restart();
             assertThat(doctor(node).status()).isZero();
+        }
+    }
+
+    @Test
+    void acceptsAGrpcPortThatSpeaksOnlyTls() {
+        TestCertificate certificate = TestCertificate.in(HOME.resolve("certificate"), "node");
+        try (NodeProcess node =
+                NodeProcess.start(
+                        HOME.resolve("tls"),
+                        "--set=nacos.remote.server.rpc.tls.enableTls=true",
+                        "--set=nacos.remote.server.rpc.tls.compatibility=false",
+                        "--set=nacos.remote.server.rpc.tls.certChainFile=" + certificate.chain(),
+                        "--set=nacos.remote.server.rpc.tls.certPrivateKey=" + certificate.key())) {
+            assertThat(
+                            CliProcess.types("doctor", "--language=en", "--server", node.address())
+                                    .text())
+                    .doesNotContain("-unreachable", "plain-text-accepted", "pharos:");
         }
     }
 

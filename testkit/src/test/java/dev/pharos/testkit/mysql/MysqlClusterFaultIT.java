@@ -68,9 +68,11 @@ final class MysqlClusterFaultIT {
                     await().untilAsserted(
                                     () ->
                                             assertThat(
-                                                            curl.ask(
-                                                                    "POST", CONFIGS, "dataId", "d",
-                                                                    "group", "g", "content", "x"))
+                                                            curl.send(
+                                                                            "POST", CONFIGS,
+                                                                            "dataId", "d", "group",
+                                                                            "g", "content", "x")
+                                                                    .body())
                                                     .contains(
                                                             "node "
                                                                     + nodes.get(2).address()
