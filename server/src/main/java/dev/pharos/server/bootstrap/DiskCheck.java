@@ -13,7 +13,6 @@ import dev.pharos.server.spi.NodeRuntime;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +30,7 @@ public final class DiskCheck {
 
     /** Findings that say more than that writes are refused. */
     private static final Set<FindingKind> EXPLAINING =
-            EnumSet.of(FindingKind.DATABASE_REPLACED, FindingKind.REMOVALS_HELD);
+            Set.of(FindingKind.DATABASE_REPLACED, FindingKind.REMOVALS_HELD);
 
     private final Path folder;
     private final WriteTimer writes;
