@@ -210,6 +210,30 @@ final class ServiceHistoryTest {
     }
 
     @Test
+    void saysWhenTheNodeOfAClientIsBack() {
+        done(c.instances.register(SCRIPT, ORDERS, CONNECTION, List.of(ONE)));
+        running.remove(c);
+        tellLiveness();
+        running.add(c);
+        tellLiveness();
+
+        assertThat(reasons())
+                .hasSize(3)
+                .endsWith("REGISTERED the node of its client is in reach again");
+    }
+
+    @Test
+    void saysThatAClientDidNotComeBackAfterItMoved() {
+        done(c.instances.register(SCRIPT, ORDERS, CONNECTION, List.of(ONE)));
+        c.instances.disconnect(CONNECTION, true);
+        pass(60);
+
+        assertThat(reasons())
+                .hasSize(2)
+                .endsWith("REMOVED its client did not come back after its connection ended");
+    }
+
+    @Test
     void hasTheResultOfTheLeadersHealthCheck() {
         Instance instance = persistent();
         done(a.instances.register(SCRIPT, ORDERS, instance));
