@@ -10,6 +10,8 @@ import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.cluster.RaftRoles;
+import dev.pharos.testkit.cluster.ServerBuild;
+import dev.pharos.testkit.compatibility.EarlierRelease;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,6 +79,32 @@ final class MaintenanceClientIT {
                         Set<String> settled = connections(node);
                         clients.getFirst().awaitRounds(ROUNDS_AFTER_A_MOVE);
                         assertThat(connections(node)).isEqualTo(settled);
+                    });
+        }
+    }
+
+    @Test
+    @Tag("all")
+    void movesClientsToANodeOfTheLastRelease() throws Exception {
+        Path folder = FOLDER.resolve("mixed");
+        try (NodeCluster cluster = NodeCluster.startFrom(EarlierRelease.LAST.build(), folder, 3)) {
+            NodeProcess upgraded = cluster.nodes().getFirst();
+            NodeProcess earlier = cluster.nodes().getLast();
+            upgraded.stop();
+            upgraded.restartWith(ServerBuild.current());
+            earlier.stop(); // so that the clients connect to the upgraded node
+            cluster.awaitLeader();
+            run(
+                    upgraded.address() + "," + earlier.address(),
+                    folder,
+                    1,
+                    clients -> {
+                        earlier.restart();
+                        cluster.awaitLeader();
+                        assertThat(connections(upgraded)).hasSize(2);
+                        assertThat(pharos(upgraded, "drain").status()).isZero();
+                        assertThat(connections(upgraded)).isEmpty();
+                        clients.getFirst().awaitRounds(ROUNDS_AFTER_A_MOVE);
                     });
         }
     }

@@ -3,6 +3,9 @@ package dev.pharos.testkit.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.testkit.client.ClientProcess;
+import dev.pharos.testkit.client.ClientRelease;
+import dev.pharos.testkit.client.ClientWorkspace;
 import dev.pharos.testkit.cluster.CliProcess.Result;
 import dev.pharos.testkit.cluster.NodeProcess.Site;
 import java.io.IOException;
@@ -11,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +46,7 @@ final class MembershipFaultIT {
         awaitServing(0, 1, 2);
 
         movesTheLeadFromAnyNode();
-        replacesTheLeader();
+        keepsTheInstanceOfAClientWhileItsNodeIsReplaced();
         takesTheRemovedNodeBack();
         tellsANodeThatWasAwayOfItsRemoval();
         drainsOnlyWhileAnotherNodeCanServe();
@@ -56,6 +60,34 @@ final class MembershipFaultIT {
         Result unknown = pharos(2, "cluster", "transfer-leader", address(3));
         assertThat(unknown.status()).isEqualTo(2);
         assertThat(unknown.text()).contains("expected: one of [" + address(0));
+    }
+
+    private void keepsTheInstanceOfAClientWhileItsNodeIsReplaced() throws IOException {
+        String servers = address(0) + "," + address(1);
+        try (ClientProcess client =
+                        ClientProcess.start(
+                                ClientRelease.NACOS_2_5,
+                                ClientWorkspace.at(servers, FOLDER, "client"));
+                ClientProcess subscriber =
+                        ClientProcess.start(
+                                ClientRelease.NACOS_2_5,
+                                ClientWorkspace.at(address(2), FOLDER, "subscriber"))) {
+            client.call("open", "what", "naming");
+            client.call("register", "service", "moves", "ip", "127.0.0.9", "port", "80");
+            subscriber.call("open", "what", "naming");
+            subscriber.call("subscribe", "service", "moves");
+            subscriber.expectInstances("moves", seen -> seen.size() == 1);
+            send(1, "GET", "/v2/core/loader/reloadCurrent", "count", "0");
+            await().until(
+                            () ->
+                                    send(0, "GET", "/v2/core/loader/current")
+                                            .body()
+                                            .contains("connectionId"));
+
+            replacesTheLeader();
+            assertThat(subscriber.drainInstances("moves")).noneMatch(List::isEmpty);
+            assertThat(subscriber.finds("moves", Set.of("127.0.0.9:80"))).isTrue();
+        }
     }
 
     private void replacesTheLeader() throws IOException {
@@ -75,6 +107,11 @@ final class MembershipFaultIT {
         launch(3, 1, 2, 3).awaitReady();
         awaitServing(3);
         awaitRemoved(0);
+        await().until(
+                        () ->
+                                !send(0, "GET", "/v2/core/loader/current")
+                                        .body()
+                                        .contains("connectionId"));
         nodes.getFirst().kill();
         nodes.getFirst().restart();
         assertRemoved(0);

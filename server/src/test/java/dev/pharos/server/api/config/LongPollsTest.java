@@ -35,12 +35,12 @@ import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.CommitHandler;
 import dev.pharos.server.spi.PushChannel;
-import dev.pharos.server.spi.Readiness;
 import dev.pharos.server.spi.StateMemoryLimits;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
@@ -85,7 +85,17 @@ final class LongPollsTest {
                             new AccessControl(() -> AccessView.EMPTY)),
                     stateMachine,
                     dispatcher);
-    private final LongPolls polls = new LongPolls(runtime, configs, Readiness.ALWAYS);
+    private Optional<Fault> unreadyReason = Optional.empty();
+    private final LongPolls polls = new LongPolls(runtime, configs, () -> unreadyReason);
+
+    @Test
+    void reportsChangesButParksNoPollWhileTheNodeIsNotReady() {
+        unreadyReason = Optional.of(new Fault.Unavailable("drained", "use another node"));
+        assertThat(listen("30000")).isCompletedExceptionally();
+        assertThat(watchers()).isEmpty();
+        configs.publish(CALLER, PublishRequest.of(KEY, "a"));
+        assertThat(body(listen("30000"))).contains("app.yaml");
+    }
 
     @Test
     void answersAtOnceOnAChange() {

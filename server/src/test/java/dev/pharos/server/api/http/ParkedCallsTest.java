@@ -11,8 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests that many long polls are cheap, and released when their clients go. */
+@Isolated("counts the threads of the JVM")
 final class ParkedCallsTest {
     private static final int MANY = 2000;
     private static final Duration DRAIN = Duration.ofSeconds(30);
@@ -113,6 +115,27 @@ final class ParkedCallsTest {
             parked.close();
             drained.join();
             assertThat(server.server.connections()).isZero();
+        }
+    }
+
+    @Test
+    void servesButKeepsNoConnectionsWhileKeepAliveIsOff() throws IOException {
+        try (RunningServer server = RunningServer.standard()) {
+            RawHttpClient idle = server.connect().ask("GET", "/t/echo?a=1");
+            assertThat(idle.response().closes()).isFalse();
+            RawHttpClient parked = park(server, 1).getFirst();
+
+            server.server.setKeepsAlive(false);
+            await().until(() -> server.call("0").shutdown().toCompletableFuture().isDone());
+            server.answerParked("0", "at last");
+            assertThat(parked.response().closes()).isTrue();
+            assertThat(idle.isEnded()).isTrue();
+            Response later = server.connect().ask("GET", "/t/echo?a=1").response();
+            assertThat(later.status()).isEqualTo(200);
+            assertThat(later.closes()).isTrue();
+
+            server.server.setKeepsAlive(true);
+            assertThat(server.connect().ask("GET", "/t/echo?a=1").response().closes()).isFalse();
         }
     }
 
