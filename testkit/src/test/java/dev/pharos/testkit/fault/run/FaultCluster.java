@@ -113,7 +113,7 @@ final class FaultCluster implements AutoCloseable {
                                 "nacos.standalone=false",
                                 "pharos.cluster.file=" + folder.resolve("cluster.conf"),
                                 "pharos.cluster.secret=known-to-the-nodes-of-this-run-alone",
-                                "pharos.snapshot.entries=500",
+                                "pharos.snapshot.entries=200",
                                 "pharos.logs=" + folder.resolve("logs" + place)));
         database.ifPresent(
                 server ->
