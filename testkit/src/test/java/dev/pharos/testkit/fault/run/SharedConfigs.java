@@ -17,6 +17,7 @@ final class SharedConfigs implements AutoCloseable {
     private static final int KEYS = 2;
     private static final int WRITERS = 3;
     private static final int LISTENERS = 2;
+    private static final String STRONG_READ = "/v1/cs/configs?consistency=strong&group=g&dataId=";
 
     private final CompareAndSetWriters writers;
     private final LongPollListeners listeners;
@@ -47,8 +48,7 @@ final class SharedConfigs implements AutoCloseable {
                                                     .send(
                                                             cluster.node(0),
                                                             "GET",
-                                                            "/v1/cs/configs?consistency=strong&group=g&dataId="
-                                                                    + history.key()),
+                                                            STRONG_READ + history.key()),
                                     answer -> answer.isOk() || answer.status() == 404)
                             .body();
             history.add(new Operation.Read(last, began, System.nanoTime()));
