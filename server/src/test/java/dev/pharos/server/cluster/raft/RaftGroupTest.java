@@ -172,8 +172,9 @@ final class RaftGroupTest {
         }
     }
 
+    /** {@code TroubleHandler} asks for that in a node. */
     @Test
-    void transfersLeadershipWhenTheLeadersDiskIsFull() throws Exception {
+    void canTransferLeadershipWhileItsLogWaitsForSpace() throws Exception {
         SimDisk disk = new SimDisk(1);
         try (ThreeMembersInProcess full =
                 new ThreeMembersInProcess(folder.resolve("full"), NEVER, Duration.ofSeconds(2))) {
@@ -184,6 +185,8 @@ final class RaftGroupTest {
             disk.limit(disk.usedBytes());
             String large = "x".repeat(200_000);
             answer(full.member(1).log().append(remove(large)));
+            await().until(() -> first.log().health().diskTrouble().isPresent());
+            answer(first.log().transferLeadership(full.member(1).id()));
             await().until(
                             () ->
                                     full.member(1)

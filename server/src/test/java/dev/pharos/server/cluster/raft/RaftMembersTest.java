@@ -173,7 +173,15 @@ final class RaftMembersTest {
             ThreeMembersInProcess.RunningMember back = group.member(away);
             await().until(() -> countFailed(lines) > 1);
             assertThat(Path.of(snapshots, "temp")).as("it takes no room").doesNotExist();
-            assertThat(back.log().refusal()).as("it goes on").isEmpty();
+            await().until(
+                            () ->
+                                    back.log()
+                                            .refusal()
+                                            .filter(
+                                                    fault ->
+                                                            fault.message()
+                                                                    .contains("is catching up"))
+                                            .isPresent());
             assertThat(back.recordingState().applied()).isEmpty();
             assertThat(run("mount", "-o", "remount,size=4m", snapshots)).isZero();
             await().untilAsserted(
@@ -181,6 +189,7 @@ final class RaftMembersTest {
                                     assertThat(back.recordingState().applied())
                                             .isEqualTo(leader.recordingState().applied()));
             assertThat(back.recordingState().restored()).isPositive();
+            await().until(() -> back.log().refusal().isEmpty());
             answer(back.log().append(remove("after")));
             group.kill(away);
         } finally {
