@@ -37,7 +37,9 @@ record ClusterFindings(ClusterObservation observation) {
             differentList(seed).ifPresent(all::add);
             trouble(seed).ifPresent(all::add);
         }
-        drain(observation.ownAddress(), observation.own().trouble()).ifPresent(all::add);
+        if (observation.own().trouble().isDrain()) {
+            all.add(FindingKind.NODE_DRAINING.at(observation.ownAddress()));
+        }
         duplicate(observation.listedSeeds()).ifPresent(all::add);
         if (observation.isUnlisted()) {
             all.add(notListed());
@@ -175,22 +177,15 @@ record ClusterFindings(ClusterObservation observation) {
 
     /** Without a leader all nodes report that as their trouble, and another finding says why. */
     private Optional<Finding> trouble(SeedStatus seed) {
+        NodeAddress node = seed.seed().address();
         return seed.report()
                 .map(NodeReport::trouble)
-                .filter(text -> !text.isEmpty() && observation.hasLeader())
+                .filter(trouble -> !trouble.equals(NodeTrouble.NONE) && observation.hasLeader())
                 .map(
-                        text ->
-                                drain(seed.seed().address(), text)
-                                        .orElseGet(
-                                                () ->
-                                                        FindingKind.NODE_IN_TROUBLE.at(
-                                                                seed.seed().address(), text)));
-    }
-
-    /** A drained node reports that as its trouble. */
-    private static Optional<Finding> drain(NodeAddress node, String trouble) {
-        return Optional.of(FindingKind.NODE_DRAINING.at(node))
-                .filter(one -> trouble.startsWith(one.cause()));
+                        trouble ->
+                                trouble.isDrain()
+                                        ? FindingKind.NODE_DRAINING.at(node)
+                                        : FindingKind.NODE_IN_TROUBLE.at(node, trouble.text()));
     }
 
     /** A clock that differs from those of all others, and of at least two, is the wrong one. */

@@ -80,7 +80,7 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
             ClusterFormation.Waiting.briefly("this node is starting");
     private volatile Optional<SeedNodes> excluded = Optional.empty();
     private volatile StateMemoryLimits peerMemoryLimits = StateMemoryLimits.NONE;
-    private volatile String trouble = "";
+    private volatile NodeTrouble trouble = NodeTrouble.NONE;
     private volatile IntSupplier usedLevel = FeatureLevel.FIRST::number;
     private volatile List<SeedNode> targets = List.of();
     private volatile Optional<Fault> removedReason = Optional.empty();
@@ -249,10 +249,10 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         return view;
     }
 
-    /** Tells all nodes why this one is not fit to lead or to take clients; empty if it is. */
-    public void reportTrouble(String text) {
-        if (!text.equals(trouble)) {
-            trouble = text;
+    /** Tells all nodes why this one is not fit to lead or to take clients. */
+    void reportTrouble(NodeTrouble now) {
+        if (!now.equals(trouble)) {
+            trouble = now;
             requestRound();
         }
     }

@@ -107,7 +107,7 @@ final class MembershipView implements ClusterView {
                 Duration.ZERO,
                 observation.isUnlisted()
                         ? "not in " + observation.seedList().source()
-                        : observation.own().trouble(),
+                        : observation.own().trouble().text(),
                 observation.own().status());
     }
 
@@ -124,7 +124,7 @@ final class MembershipView implements ClusterView {
                         .orElseGet(() -> seed.seed().peerPort(current.portOffset())),
                 liveness(seed, id.isPresent(), since),
                 since,
-                seed.report().map(NodeReport::trouble).orElse(seed.problem().text()),
+                seed.report().map(report -> report.trouble().text()).orElse(seed.problem().text()),
                 seed.report()
                         .flatMap(NodeReport::status)
                         .or(

@@ -26,8 +26,7 @@ import java.util.Optional;
  * @param voters the voting members that it knows
  * @param memory its memory limits; absent in reports of earlier versions, which ignore this field
  * @param level number of its {@link FeatureLevel}; a report without one has the first level
- * @param trouble why it is not fit to lead or to take clients; empty if it is, and in reports of
- *     earlier versions
+ * @param trouble its trouble; none in reports of earlier versions
  * @param sentAtMillis time of its wall clock; absent before it is sent, and in reports of earlier
  *     versions
  */
@@ -41,7 +40,7 @@ record NodeReport(
         List<NodeId> voters,
         Optional<StateMemoryLimits> memory,
         int level,
-        String trouble,
+        NodeTrouble trouble,
         Optional<Long> sentAtMillis) {
     private static final int VERSION = 1;
 
@@ -69,11 +68,11 @@ record NodeReport(
                 voters,
                 memory,
                 FeatureLevel.CURRENT.number(),
-                "",
+                NodeTrouble.NONE,
                 Optional.empty());
     }
 
-    NodeReport withTrouble(String text) {
+    NodeReport withTrouble(NodeTrouble now) {
         return new NodeReport(
                 cluster,
                 seeds,
@@ -84,7 +83,7 @@ record NodeReport(
                 voters,
                 memory,
                 level,
-                text,
+                now,
                 sentAtMillis);
     }
 
@@ -149,7 +148,8 @@ record NodeReport(
         out.each(voters, (o, id) -> o.text(id.value()));
         out.optional(memory, NodeReport::write);
         out.int32(level);
-        out.text(trouble);
+        out.text(trouble.text());
+        out.flag(trouble.isDrain());
         out.optional(sentAtMillis, ByteWriter::int64);
         return out.toBytes();
     }
@@ -187,7 +187,7 @@ record NodeReport(
                 in.each(NodeReport::id),
                 in.hasMore() ? in.optional(NodeReport::memory) : Optional.empty(),
                 in.hasMore() ? in.int32() : FeatureLevel.FIRST.number(),
-                in.hasMore() ? in.text() : "",
+                in.hasMore() ? new NodeTrouble(in.text(), in.flag()) : NodeTrouble.NONE,
                 in.hasMore() ? in.optional(ByteReader::int64) : Optional.empty());
     }
 

@@ -120,13 +120,11 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
         Optional<Fault> outage =
                 sources.refusal.get().or(sources.member::lag).or(sources.member::isolation);
         Optional<Fault> drained = drain;
+        Optional<Fault> unwanted = removedReason().or(() -> outage).or(() -> disk);
         membership.reportTrouble(
-                removedReason()
-                        .or(() -> outage)
-                        .or(() -> disk)
-                        .or(() -> drained)
-                        .map(Fault::message)
-                        .orElse(""));
+                unwanted.or(() -> drained)
+                        .map(fault -> new NodeTrouble(fault.message(), unwanted.isEmpty()))
+                        .orElse(NodeTrouble.NONE));
         disk.or(() -> drained).ifPresent(this::handOver);
         troubledChecks = outage.isPresent() ? troubledChecks + 1 : 0;
         boolean isReplaceable = (outage.isPresent() || drained.isPresent()) && isReplaceable();

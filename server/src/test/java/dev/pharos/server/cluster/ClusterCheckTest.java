@@ -197,15 +197,15 @@ final class ClusterCheckTest {
     @Test
     void troubleOfAnotherNodeIsAFinding() throws IOException {
         List<TestNode> nodes = startThree();
-        nodes.getLast().membership().reportTrouble("its disk is full");
+        nodes.getLast().membership().reportTrouble(new NodeTrouble("its disk is full", false));
 
         assertThat(awaitFinding(nodes.getFirst(), "node-in-trouble"))
                 .isEqualTo(FindingKind.NODE_IN_TROUBLE.at("127.0.0.1:3", "its disk is full"));
-        nodes.getLast().membership().reportTrouble("node 127.0.0.1:3 is drained; use another node");
+        nodes.getLast().membership().reportTrouble(new NodeTrouble("any words", true));
         for (TestNode node : nodes) {
             assertThat(awaitFinding(node, "node-draining").place()).isEqualTo("127.0.0.1:3");
         }
-        nodes.getLast().membership().reportTrouble("");
+        nodes.getLast().membership().reportTrouble(NodeTrouble.NONE);
         awaitNone(nodes.getFirst());
     }
 

@@ -97,7 +97,7 @@ final class NodeReportsTest {
         StateMemoryLimits memory = new StateMemoryLimits(1, 2, 3);
         byte[] now = report(Optional.of(memory)).encode();
         byte[] withoutTime = Arrays.copyOf(now, now.length - 1);
-        byte[] withoutTrouble = Arrays.copyOf(withoutTime, withoutTime.length - Integer.BYTES);
+        byte[] withoutTrouble = Arrays.copyOf(withoutTime, withoutTime.length - Integer.BYTES - 1);
         byte[] withoutLevel = Arrays.copyOf(withoutTrouble, withoutTrouble.length - Integer.BYTES);
         byte[] first = Arrays.copyOf(withoutLevel, withoutLevel.length - 3 * Long.BYTES - 1);
 

@@ -324,7 +324,7 @@ final class PeerConnector {
             return PeerProblem.failed(TlsPort.describe(cause));
         }
         if (cause instanceof CorruptedFrameException
-                && !message.equals(PeerFrameCodec.SPEAKS_TLS)) {
+                && !(cause instanceof PeerFrameCodec.UnexpectedTlsException)) {
             return new PeerProblem(Kind.NOT_A_NODE, message);
         }
         return cause instanceof UnknownHostException

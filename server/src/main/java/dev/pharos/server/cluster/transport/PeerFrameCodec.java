@@ -10,9 +10,6 @@ import java.util.Set;
 
 /** Binary format of frames: length of the rest, head, body. */
 final class PeerFrameCodec extends ByteToMessageCodec<PeerFrame> {
-    static final String SPEAKS_TLS =
-            "it speaks TLS, and this node does not (key nacos.remote.peer.rpc.tls.enableTls)";
-
     /** First four letters of an HTTP response. */
     private static final int HTTP = 0x48545450;
 
@@ -49,7 +46,7 @@ final class PeerFrameCodec extends ByteToMessageCodec<PeerFrame> {
                     "that port speaks HTTP, so it is not the port for nodes");
         }
         if (TLS.contains(length >>> 16)) {
-            throw new CorruptedFrameException(SPEAKS_TLS);
+            throw new UnexpectedTlsException();
         }
         if (length < PeerFrame.HEAD_BYTES || length > PeerFrame.HEAD_BYTES + bodyMax) {
             throw new CorruptedFrameException(
@@ -80,5 +77,16 @@ final class PeerFrameCodec extends ByteToMessageCodec<PeerFrame> {
             }
         }
         throw new CorruptedFrameException("a frame of the unknown kind " + number);
+    }
+
+    /** The other side may well be a node, but with other settings. */
+    static final class UnexpectedTlsException extends CorruptedFrameException {
+        private static final long serialVersionUID = 1;
+
+        UnexpectedTlsException() {
+            super(
+                    "it speaks TLS, and this node does not (key"
+                            + " nacos.remote.peer.rpc.tls.enableTls)");
+        }
     }
 }
