@@ -152,15 +152,20 @@ public final class ClusterMaintenance implements Maintenance {
     public Optional<String> majorityWarning() {
         ClusterObservation observation = membership.currentStatus().observation();
         List<NodeId> voters = observation.own().voters();
-        long others = voters.stream().filter(observation::reaches).count() - 1;
+        long others =
+                voters.stream()
+                        .flatMap(voter -> observation.findNode(voter).stream())
+                        .flatMap(seed -> seed.report().stream())
+                        .filter(report -> report.trouble().equals(NodeTrouble.NONE))
+                        .count();
         if (membership.removedReason().isPresent()
                 || !voters.contains(observation.self().id())
                 || others > voters.size() / 2) {
             return Optional.empty();
         }
         return Optional.of(
-                ("without this node %d of %d members run, which is no majority: durable writes"
-                                + " end when it stops")
+                ("without this node %d of %d members run without trouble, which is no majority:"
+                                + " durable writes end when it stops")
                         .formatted(others, voters.size()));
     }
 

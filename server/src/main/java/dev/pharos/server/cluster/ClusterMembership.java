@@ -257,6 +257,11 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         }
     }
 
+    /** Returns whether a node is of a release that reports its trouble. */
+    boolean reportsTrouble(NodeId node) {
+        return reports.of(node).flatMap(NodeReport::sentAtMillis).isPresent();
+    }
+
     /** Sets the feature level that the log has used, which a node needs to be added. */
     public void requireLevel(IntSupplier level) {
         usedLevel = level;

@@ -40,6 +40,7 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     private final ClusterMembership membership;
     private final Sources sources;
     private int troubledChecks;
+    private boolean hasTriedAnyFollower;
     private int irreplaceableChecks;
     private volatile Optional<Fault> drain = Optional.empty();
     private long nextHandoverMillis = Long.MIN_VALUE;
@@ -126,12 +127,17 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
                         .map(fault -> new NodeTrouble(fault.message(), unwanted.isEmpty()))
                         .orElse(NodeTrouble.NONE));
         disk.or(() -> drained).ifPresent(this::handOver);
-        troubledChecks = outage.isPresent() ? troubledChecks + 1 : 0;
+        hasTriedAnyFollower &= disk.isPresent();
         boolean isReplaceable = (outage.isPresent() || drained.isPresent()) && isReplaceable();
+        // Counted from when another node can serve, as a shared outage ends sooner for some nodes.
+        troubledChecks =
+                outage.isPresent() && isReplaceable && isOutageKnownToBeOwn()
+                        ? troubledChecks + 1
+                        : 0;
         // A drain outlasts an election, during which no node seems able to serve.
         irreplaceableChecks = drained.isPresent() && !isReplaceable ? irreplaceableChecks + 1 : 0;
         setUnreadyReason(
-                outage.filter(_ -> troubledChecks >= SHARED_CHECKS && isReplaceable)
+                outage.filter(_ -> troubledChecks >= SHARED_CHECKS)
                         .or(() -> drained.filter(_ -> irreplaceableChecks < SHARED_CHECKS)));
         runtime.after(INTERVAL, runtime.tasks(), this::check);
     }
@@ -146,6 +152,15 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
         return (role != RaftRole.NONE || drain.isPresent()) && cluster.findAnswering().isPresent();
     }
 
+    /** A node of an earlier release reports no trouble, even if it has the same outage. */
+    private boolean isOutageKnownToBeOwn() {
+        return view.now()
+                .findAnswering()
+                .flatMap(ClusterView.Node::id)
+                .filter(membership::reportsTrouble)
+                .isPresent();
+    }
+
     private void setUnreadyReason(Optional<Fault> now) {
         if (now.isPresent() && unreadyReason.isEmpty()) {
             LOG.warn("not ready, clients are sent to other nodes: {}", now.get().message());
@@ -157,15 +172,37 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
 
     private void handOver(Fault trouble) {
         ClusterView.Cluster cluster = view.now();
-        Optional<ClusterView.Node> successor = cluster.findSuccessor();
-        if (!cluster.isLeading()
-                || successor.isEmpty()
-                || runtime.steadyMillis() < nextHandoverMillis) {
+        if (!cluster.isLeading() || runtime.steadyMillis() < nextHandoverMillis) {
+            return;
+        }
+        Optional<ClusterView.Node> successor =
+                cluster.findSuccessor().or(() -> findAnyFollower(cluster));
+        if (successor.isEmpty()) {
             return;
         }
         nextHandoverMillis = runtime.steadyMillis() + HANDOVER_PAUSE_MILLIS;
         LOG.warn("handing the lead to node={}: {}", successor.get().address(), trouble.message());
         var _ = sources.raft.transferLeadership(successor.get().id().orElseThrow());
+    }
+
+    /**
+     * A follower with other trouble may still write its log. Only one is tried, as all disks may be
+     * full.
+     */
+    private Optional<ClusterView.Node> findAnyFollower(ClusterView.Cluster cluster) {
+        if (hasTriedAnyFollower || sources.member.diskTrouble().isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<ClusterView.Node> follower =
+                cluster.nodes().stream()
+                        .filter(
+                                node ->
+                                        node.status()
+                                                .filter(now -> now.role() == RaftRole.FOLLOWER)
+                                                .isPresent())
+                        .findFirst();
+        hasTriedAnyFollower = follower.isPresent();
+        return follower;
     }
 
     @Override

@@ -597,6 +597,8 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
             LOG.warn(
                     "this node stood still for {} ms, so all heartbeat timeouts start anew",
                     stoodStill.getAsLong());
+        }
+        if (suspensions.isResuming(now)) { // heartbeats have no effect yet
             var _ = postVoid(() -> restartTimeouts(now));
         } else {
             sweep(new EphemeralCommand.Sweep(now));

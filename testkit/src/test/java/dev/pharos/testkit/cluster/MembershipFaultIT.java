@@ -151,7 +151,7 @@ final class MembershipFaultIT {
         nodes.get(3).stop();
         Result unsafe = pharos(1, "drain");
         assertThat(unsafe.status()).isEqualTo(1);
-        assertThat(unsafe.text()).contains("1 of 3 members run, which is no majority");
+        assertThat(unsafe.text()).contains("1 of 3 members run without trouble");
         Result refused = pharos(2, "drain");
         assertThat(refused.status()).isEqualTo(2);
         assertThat(refused.text()).contains("no other node can serve");
