@@ -23,7 +23,7 @@ const KINDS: Record<Kind, [Text, NonNullable<BadgeProps['status']>]> = {
 
 const INITIAL = { address: '', event: '', oldestFirst: false, pageNo: 1, pageSize: 20 };
 
-/** What has happened to the instances of a service, and why. */
+/** Events of the instances of a service, with their reasons. */
 export function EventsTab({ place }: { place: ServiceKey }) {
   const { t } = useTranslation();
   const [filter, setFilter] = useUrlState(INITIAL);

@@ -9,7 +9,7 @@ import dev.pharos.core.naming.Instance;
  */
 public record InstanceEvent(
         long atMillis, Instance.Address address, Kind kind, EventReason reason) {
-    /** What has happened. The names are part of the messages between nodes. */
+    /** Kind of change. The names are part of the messages between nodes. */
     public enum Kind {
         REGISTERED,
         REMOVED,

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * What one node has seen of the instances of services. All times are by the wall clock of the
+ * One node's records of the instances of its services. All times are by the wall clock of the
  * calling node.
  *
  * <p>Fails: every stage, if the node does not answer. Thread: any; never blocks.

@@ -5,8 +5,8 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * What one process of a node shows of one client, and which of the client's registrations it has
- * shown. A simulation asks millions of times, so a list of instances is searched only once.
+ * Instances of one client that one process of a node shows, and the registrations that it has shown
+ * so far. A simulation asks millions of times, so a list of instances is searched only once.
  */
 final class Sightings {
     final SimClient client;
