@@ -257,9 +257,11 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         }
     }
 
-    /** Returns whether a node is of a release that reports its trouble. */
-    boolean reportsTrouble(NodeId node) {
-        return reports.of(node).flatMap(NodeReport::sentAtMillis).isPresent();
+    /** Returns the trouble that a node reports; empty if it is silent, or of an earlier release. */
+    Optional<NodeTrouble> troubleOf(NodeId node) {
+        return reports.of(node)
+                .filter(report -> report.sentAtMillis().isPresent())
+                .map(NodeReport::trouble);
     }
 
     /** Sets the feature level that the log has used, which a node needs to be added. */

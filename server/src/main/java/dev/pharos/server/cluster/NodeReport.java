@@ -73,33 +73,27 @@ record NodeReport(
     }
 
     NodeReport withTrouble(NodeTrouble now) {
-        return new NodeReport(
-                cluster,
-                seeds,
-                source,
-                empty,
-                excluded,
-                status,
-                voters,
-                memory,
-                level,
-                now,
-                sentAtMillis);
+        return with(status, now, sentAtMillis);
     }
 
     NodeReport sentAt(long millis) {
+        return with(status, trouble, Optional.of(millis));
+    }
+
+    private NodeReport with(
+            Optional<RaftStatus> newStatus, NodeTrouble newTrouble, Optional<Long> sent) {
         return new NodeReport(
                 cluster,
                 seeds,
                 source,
                 empty,
                 excluded,
-                status,
+                newStatus,
                 voters,
                 memory,
                 level,
-                trouble,
-                Optional.of(millis));
+                newTrouble,
+                sent);
     }
 
     /**
@@ -122,18 +116,7 @@ record NodeReport(
                                         0,
                                         Duration.ZERO,
                                         Duration.ZERO));
-        return new NodeReport(
-                cluster,
-                seeds,
-                source,
-                empty,
-                excluded,
-                rough,
-                voters,
-                memory,
-                level,
-                trouble,
-                Optional.empty());
+        return with(rough, trouble, Optional.empty());
     }
 
     byte[] encode() {
@@ -148,8 +131,8 @@ record NodeReport(
         out.each(voters, (o, id) -> o.text(id.value()));
         out.optional(memory, NodeReport::write);
         out.int32(level);
+        out.int32(trouble.kind().ordinal());
         out.text(trouble.text());
-        out.flag(trouble.isDrain());
         out.optional(sentAtMillis, ByteWriter::int64);
         return out.toBytes();
     }
@@ -187,8 +170,16 @@ record NodeReport(
                 in.each(NodeReport::id),
                 in.hasMore() ? in.optional(NodeReport::memory) : Optional.empty(),
                 in.hasMore() ? in.int32() : FeatureLevel.FIRST.number(),
-                in.hasMore() ? new NodeTrouble(in.text(), in.flag()) : NodeTrouble.NONE,
+                in.hasMore() ? trouble(in) : NodeTrouble.NONE,
                 in.hasMore() ? in.optional(ByteReader::int64) : Optional.empty());
+    }
+
+    /** A kind of a later release counts as the worst one. */
+    private static NodeTrouble trouble(ByteReader in) {
+        NodeTrouble.Kind[] kinds = NodeTrouble.Kind.values();
+        int kind = in.int32();
+        return new NodeTrouble(
+                kind >= 0 && kind < kinds.length ? kinds[kind] : NodeTrouble.Kind.LOG, in.text());
     }
 
     private static SeedNodes nodes(ByteReader in) {

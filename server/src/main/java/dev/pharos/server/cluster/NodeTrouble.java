@@ -4,8 +4,22 @@ package dev.pharos.server.cluster;
  * Reason why a node is not fit to lead or to take clients.
  *
  * @param text for operators; empty if the node is fit
- * @param isDrain whether the reason is that an operator has drained the node
  */
-record NodeTrouble(String text, boolean isDrain) {
-    static final NodeTrouble NONE = new NodeTrouble("", false);
+record NodeTrouble(Kind kind, String text) {
+    static final NodeTrouble NONE = new NodeTrouble(Kind.NONE, "");
+
+    /** What is in trouble. The order is part of the reports between nodes. */
+    enum Kind {
+        NONE,
+        /** An operator has drained the node. */
+        DRAIN,
+        /** The node refuses writes, but its log works: its database is down, for example. */
+        STORE,
+        /** The node cannot keep up with the log, or is no member; it must not lead. */
+        LOG
+    }
+
+    boolean isDrain() {
+        return kind == Kind.DRAIN;
+    }
 }

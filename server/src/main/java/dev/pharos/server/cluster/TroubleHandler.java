@@ -40,7 +40,7 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     private final ClusterMembership membership;
     private final Sources sources;
     private int troubledChecks;
-    private boolean hasTriedAnyFollower;
+
     private int irreplaceableChecks;
     private volatile Optional<Fault> drain = Optional.empty();
     private long nextHandoverMillis = Long.MIN_VALUE;
@@ -121,13 +121,8 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
         Optional<Fault> outage =
                 sources.refusal.get().or(sources.member::lag).or(sources.member::isolation);
         Optional<Fault> drained = drain;
-        Optional<Fault> unwanted = removedReason().or(() -> outage).or(() -> disk);
-        membership.reportTrouble(
-                unwanted.or(() -> drained)
-                        .map(fault -> new NodeTrouble(fault.message(), unwanted.isEmpty()))
-                        .orElse(NodeTrouble.NONE));
-        disk.or(() -> drained).ifPresent(this::handOver);
-        hasTriedAnyFollower &= disk.isPresent();
+        membership.reportTrouble(trouble(outage, disk, drained));
+        disk.or(() -> drained).ifPresent(fault -> handOver(fault, disk.isPresent()));
         boolean isReplaceable = (outage.isPresent() || drained.isPresent()) && isReplaceable();
         // Counted from when another node can serve, as a shared outage ends sooner for some nodes.
         troubledChecks =
@@ -140,6 +135,22 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
                 outage.filter(_ -> troubledChecks >= SHARED_CHECKS)
                         .or(() -> drained.filter(_ -> irreplaceableChecks < SHARED_CHECKS)));
         runtime.after(INTERVAL, runtime.tasks(), this::check);
+    }
+
+    private NodeTrouble trouble(
+            Optional<Fault> outage, Optional<Fault> disk, Optional<Fault> drained) {
+        Optional<Fault> reason = removedReason().or(() -> outage).or(() -> disk);
+        if (reason.isEmpty()) {
+            return drained.map(fault -> new NodeTrouble(NodeTrouble.Kind.DRAIN, fault.message()))
+                    .orElse(NodeTrouble.NONE);
+        }
+        boolean isLogUnfit =
+                disk.or(this::removedReason)
+                        .or(sources.member::lag)
+                        .or(sources.member::isolation)
+                        .isPresent();
+        return new NodeTrouble(
+                isLogUnfit ? NodeTrouble.Kind.LOG : NodeTrouble.Kind.STORE, reason.get().message());
     }
 
     /**
@@ -157,7 +168,7 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
         return view.now()
                 .findAnswering()
                 .flatMap(ClusterView.Node::id)
-                .filter(membership::reportsTrouble)
+                .flatMap(membership::troubleOf)
                 .isPresent();
     }
 
@@ -170,13 +181,13 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
         unreadyReason = now;
     }
 
-    private void handOver(Fault trouble) {
+    private void handOver(Fault trouble, boolean isDiskUnfit) {
         ClusterView.Cluster cluster = view.now();
         if (!cluster.isLeading() || runtime.steadyMillis() < nextHandoverMillis) {
             return;
         }
         Optional<ClusterView.Node> successor =
-                cluster.findSuccessor().or(() -> findAnyFollower(cluster));
+                cluster.findSuccessor().or(() -> findWorkingLog(cluster).filter(_ -> isDiskUnfit));
         if (successor.isEmpty()) {
             return;
         }
@@ -185,24 +196,21 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
         var _ = sources.raft.transferLeadership(successor.get().id().orElseThrow());
     }
 
-    /**
-     * A follower with other trouble may still write its log. Only one is tried, as all disks may be
-     * full.
-     */
-    private Optional<ClusterView.Node> findAnyFollower(ClusterView.Cluster cluster) {
-        if (hasTriedAnyFollower || sources.member.diskTrouble().isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<ClusterView.Node> follower =
-                cluster.nodes().stream()
-                        .filter(
-                                node ->
-                                        node.status()
-                                                .filter(now -> now.role() == RaftRole.FOLLOWER)
-                                                .isPresent())
-                        .findFirst();
-        hasTriedAnyFollower = follower.isPresent();
-        return follower;
+    /** Finds a follower that is drained or lacks its database, but could write the log. */
+    private Optional<ClusterView.Node> findWorkingLog(ClusterView.Cluster cluster) {
+        return cluster.nodes().stream()
+                .filter(
+                        node ->
+                                node.status()
+                                        .filter(now -> now.role() == RaftRole.FOLLOWER)
+                                        .isPresent())
+                .filter(
+                        node ->
+                                node.id()
+                                        .flatMap(membership::troubleOf)
+                                        .filter(trouble -> trouble.kind() != NodeTrouble.Kind.LOG)
+                                        .isPresent())
+                .findFirst();
     }
 
     @Override

@@ -3,12 +3,15 @@ package dev.pharos.server.metrics;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Duration of the current or latest write of the log. Thread: one writes, any reads. */
+/**
+ * Duration of the current or latest write of the log or of a vote. Writes that overlap count as
+ * one. Thread: any.
+ */
 public final class WriteTimer {
-    private volatile long count;
-    private volatile long beganNanos;
-    private volatile long tookNanos;
-    private volatile boolean isWriting;
+    private long count;
+    private long beganNanos;
+    private long tookNanos;
+    private int writers;
     private volatile Optional<String> failure = Optional.empty();
 
     /**
@@ -20,25 +23,24 @@ public final class WriteTimer {
     public record Write(long number, Duration duration, boolean hasEnded) {}
 
     /** Records that a write begins. */
-    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread writes
-    public void begin() {
-        beganNanos = System.nanoTime();
-        isWriting = true;
-        count++;
+    public synchronized void begin() {
+        if (writers++ == 0) {
+            beganNanos = System.nanoTime();
+            count++;
+        }
     }
 
     /** Records that the write has ended. */
-    public void end() {
+    public synchronized void end() {
+        writers--;
         tookNanos = System.nanoTime() - beganNanos;
-        isWriting = false;
     }
 
     /** Returns the write in progress, or else the last one. */
-    public Write latest() {
-        long number = count;
-        return isWriting
-                ? new Write(number, Duration.ofNanos(System.nanoTime() - beganNanos), false)
-                : new Write(number, Duration.ofNanos(tookNanos), true);
+    public synchronized Write latest() {
+        return writers > 0
+                ? new Write(count, Duration.ofNanos(System.nanoTime() - beganNanos), false)
+                : new Write(count, Duration.ofNanos(tookNanos), true);
     }
 
     /** Records that the log takes no more writes, because its disk has failed. Thread: any. */

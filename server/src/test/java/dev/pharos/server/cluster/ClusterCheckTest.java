@@ -197,11 +197,15 @@ final class ClusterCheckTest {
     @Test
     void troubleOfAnotherNodeIsAFinding() throws IOException {
         List<TestNode> nodes = startThree();
-        nodes.getLast().membership().reportTrouble(new NodeTrouble("its disk is full", false));
+        nodes.getLast()
+                .membership()
+                .reportTrouble(new NodeTrouble(NodeTrouble.Kind.LOG, "its disk is full"));
 
         assertThat(awaitFinding(nodes.getFirst(), "node-in-trouble"))
                 .isEqualTo(FindingKind.NODE_IN_TROUBLE.at("127.0.0.1:3", "its disk is full"));
-        nodes.getLast().membership().reportTrouble(new NodeTrouble("any words", true));
+        nodes.getLast()
+                .membership()
+                .reportTrouble(new NodeTrouble(NodeTrouble.Kind.DRAIN, "any words"));
         for (TestNode node : nodes) {
             assertThat(awaitFinding(node, "node-draining").place()).isEqualTo("127.0.0.1:3");
         }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.CliProcess;
 import dev.pharos.testkit.cluster.Curl;
+import dev.pharos.testkit.cluster.Folders;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.cluster.RaftRoles;
@@ -31,8 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Tests that a node with a full, slow or failing disk, or without its database, does not stop the
- * others.
+ * Tests that a node with a full, slow, hanging or failing disk, or without its database, does not
+ * stop the others.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(3)
@@ -55,29 +56,67 @@ final class SickNodeFaultIT {
         cluster.close();
     }
 
+    /** Something that happens to the disk of a node. */
+    private interface DiskFault {
+        void run(NodeProcess sick, SmallDisk disk) throws IOException;
+    }
+
     @Test
     void goesOnWhenTheDiskOfTheLeaderIsFull() throws Exception {
+        try (SmallDisk disk = SmallDisk.at(FOLDER.resolve("disk"), 40)) {
+            moveNodeTo(disk, this::fill);
+        }
+    }
+
+    @Test
+    void goesOnWhenTheDiskOfTheLeaderHangs() throws Exception {
+        try (SmallDisk disk = SmallDisk.withExt4(FOLDER.resolve("disk"), 64)) {
+            moveNodeTo(disk, this::hang);
+        }
+    }
+
+    private void moveNodeTo(SmallDisk disk, DiskFault fault) throws IOException {
         NodeProcess sick = cluster.nodes().getFirst();
         Path data = sick.folder().resolve("data");
-        Path aside = sick.folder().resolve("aside");
-        try (SmallDisk disk = SmallDisk.at(FOLDER.resolve("disk"), 40)) {
-            sick.stop();
-            Files.move(data, aside);
-            copy(aside, disk.folder());
-            Files.createSymbolicLink(data, disk.folder());
-            try {
-                sick.restart();
-                fill(sick, disk);
-            } finally {
-                sick.kill();
-                Files.delete(data);
-                copy(disk.folder(), data);
-            }
+        sick.stop();
+        copy(data, disk.folder());
+        Files.delete(Folders.emptied(data));
+        Files.createSymbolicLink(data, disk.folder());
+        try {
+            sick.restart();
+            fault.run(sick, disk);
         } finally {
-            if (!sick.isRunning()) {
-                sick.restart();
-            }
+            sick.kill();
+            Files.delete(data);
+            copy(disk.folder(), data);
+            sick.restart();
         }
+    }
+
+    /** The former leader must write the new term, and holds the library's lock meanwhile. */
+    private void hang(NodeProcess sick, SmallDisk disk) throws IOException {
+        NodeProcess other = othersThan(sick).getFirst();
+        publish(sick, "before-hang", "1");
+        lead(sick);
+        disk.hang();
+        try {
+            publish(other, "during-hang", "1");
+            await().until(() -> curl(sick).send("GET", READINESS).statusCode() == 503);
+            for (NodeProcess node : cluster.nodes()) {
+                awaitTrouble(node, sick, "its disk is very slow");
+            }
+            publish(other, "during-hang", "2");
+            for (HttpResponse<String> refused :
+                    List.of(read(sick, "during-hang"), write(sick, "any", "1"))) {
+                assertThat(refused.statusCode()).isEqualTo(503);
+                assertThat(refused.body()).contains(sick.address() + ": its disk is very slow");
+            }
+            await().until(() -> curl(sick).ask("GET", "/actuator/health").contains("disk-slow"));
+            assertThat(curl(sick).send("GET", "/actuator/prometheus").statusCode()).isEqualTo(200);
+        } finally {
+            disk.resume();
+        }
+        awaitCurrent(sick, "during-hang", "2");
     }
 
     private void fill(NodeProcess sick, SmallDisk disk) throws IOException {

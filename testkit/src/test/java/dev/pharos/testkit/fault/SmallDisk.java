@@ -1,5 +1,6 @@
 package dev.pharos.testkit.fault;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,6 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -19,12 +21,42 @@ public record SmallDisk(Path folder) implements AutoCloseable {
 
     public static SmallDisk at(Path folder, int megabytes) throws IOException {
         Path absolute = Files.createDirectories(folder.toAbsolutePath());
-        run("umount", absolute.toString()); // removes what an aborted run has left
+        new SmallDisk(absolute).close(); // removes what an aborted run has left
         String size = "size=" + megabytes + "m";
         assumeThat(run("mount", "-t", "tmpfs", "-o", size, "tmpfs", absolute.toString()))
                 .as("mount a tmpfs")
                 .isZero();
         return new SmallDisk(absolute);
+    }
+
+    /** Returns a disk that can also {@link #hang}: ext4 in an image, which lies in memory. */
+    public static SmallDisk withExt4(Path folder, int megabytes) throws IOException {
+        SmallDisk disk = at(folder, megabytes);
+        String image = disk.folder.resolve("image").toString();
+        // The image covers the folder that holds it.
+        boolean isMounted =
+                run("mkfs.ext4", "-q", "-m0", "-b4096", image, (megabytes - 1) + "M") == 0
+                        && run("mount", "-o", "loop", image, disk.folder.toString()) == 0;
+        if (!isMounted) {
+            disk.close();
+        }
+        assumeThat(isMounted).as("mount an image").isTrue();
+        return disk;
+    }
+
+    /** Lets all writes wait until {@link #resume}. */
+    public void hang() throws IOException {
+        // At any other folder, fsfreeze would stop the file system of the machine.
+        assertThat(isMounted(folder)).as("%s is a disk of its own", folder).isTrue();
+        assertThat(run("fsfreeze", "--freeze", folder.toString())).isZero();
+    }
+
+    public void resume() throws IOException {
+        assertThat(run("fsfreeze", "--unfreeze", folder.toString())).isZero();
+    }
+
+    private static boolean isMounted(Path folder) throws IOException {
+        return run("mountpoint", "-q", folder.toString()) == 0;
     }
 
     long freeBytes() throws IOException {
@@ -58,7 +90,16 @@ public record SmallDisk(Path folder) implements AutoCloseable {
     @Override
     public void close() {
         // A process that has just ended, or was just started elsewhere, may still have a file open.
-        await().until(() -> run("umount", folder.toString()) == 0);
+        await().pollDelay(Duration.ZERO).until(this::unmount);
+    }
+
+    private boolean unmount() throws IOException {
+        while (isMounted(folder)) {
+            if (run("umount", folder.toString()) != 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static int run(String... words) throws IOException {

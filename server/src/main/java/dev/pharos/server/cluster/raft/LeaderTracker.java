@@ -43,6 +43,14 @@ final class LeaderTracker {
     }
 
     /**
+     * Returns the leader, unless it is of an earlier term. The library reports its end on the
+     * thread that applies entries, which may wait for the disk.
+     */
+    Optional<LeaderTerm> leaderIn(long term) {
+        return leader().filter(now -> now.term() >= term);
+    }
+
+    /**
      * Returns the leader that accepts entries now; empty if there is none, or it is out of reach.
      */
     Optional<LeaderTerm> reachableLeader() {

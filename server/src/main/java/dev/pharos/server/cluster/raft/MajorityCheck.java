@@ -77,7 +77,7 @@ final class MajorityCheck {
         }
         long committed = transport.leaderCommitted();
         List<String> behind =
-                member.voters().stream()
+                member.lastProgress().voters().stream()
                         .map(NodeId::new)
                         .filter(one -> link.reaches(one) && transport.matched(one) < committed)
                         .map(link::nameOf)

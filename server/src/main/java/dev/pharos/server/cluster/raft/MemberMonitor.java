@@ -62,16 +62,17 @@ final class MemberMonitor implements MemberHealth {
         sources.diskGuard.checkSpace();
         disk.sample(sources.writes.latest());
         boolean lagged = progress.isLagging();
+        LibraryNode.Progress now = member.lastProgress();
         progress.sample(
-                member.applied(),
-                Math.max(member.committed(), sources.transport.leaderCommitted()));
+                now.applied(), Math.max(now.committed(), sources.transport.leaderCommitted()));
         if (lagged != progress.isLagging()) {
             LOG.info(
                     "{} applied={}",
                     lagged ? "caught up with the log" : "lagging behind the log",
                     progress.applied());
         }
-        leaderlessSamples = sources.leaderTracker.leader().isPresent() ? 0 : leaderlessSamples + 1;
+        boolean hasLeader = sources.leaderTracker.leaderIn(member.term()).isPresent();
+        leaderlessSamples = hasLeader ? 0 : leaderlessSamples + 1;
         if (leaderlessSamples >= ELECTION_SAMPLES || hasStoodStill()) {
             isUnconfirmed = true;
         }
@@ -128,19 +129,29 @@ final class MemberMonitor implements MemberHealth {
             return Optional.of(refusal);
         }
         // Without a leader the lag cannot end, and ephemeral instances must be served all the same.
-        return progress.isLagging() && (hearsLeader() || sources.leaderTracker.leads())
-                ? Optional.of(
-                        new Fault.Unavailable(
-                                "node " + name + " is catching up with the cluster", OTHER_NODE))
-                : Optional.empty();
+        return hangingDisk()
+                .or(() -> catchUp().filter(_ -> hearsLeader() || sources.leaderTracker.leads()));
     }
 
     /**
-     * Returns the lag while a leader sends entries; otherwise the missing leader is the better
-     * reason to refuse a write.
+     * Returns the lag while a leader sends entries, or the disk keeps this member from hearing one;
+     * otherwise the missing leader is the better reason to refuse a write.
      */
     Optional<Fault> lagBehindLeader() {
-        return progress.isLagging() && hearsLeader() ? lag() : Optional.empty();
+        return hangingDisk().or(() -> catchUp().filter(_ -> hearsLeader()));
+    }
+
+    /** While the write of a term hangs, this member follows no leader. */
+    private Optional<Fault> hangingDisk() {
+        return isUnconfirmed && disk.isHanging() ? diskTrouble() : Optional.empty();
+    }
+
+    private Optional<Fault> catchUp() {
+        if (!progress.isLagging()) {
+            return Optional.empty();
+        }
+        String cause = "node " + name + " is catching up with the cluster";
+        return diskTrouble().or(() -> Optional.of(new Fault.Unavailable(cause, OTHER_NODE)));
     }
 
     private boolean hearsLeader() {

@@ -15,6 +15,7 @@ import dev.pharos.server.cluster.raft.storage.SegmentLog;
 import dev.pharos.server.cluster.raft.storage.SegmentLogSettings;
 import dev.pharos.server.cluster.raft.storage.SnapshotFiles;
 import dev.pharos.server.metrics.Histogram;
+import dev.pharos.server.metrics.WriteTimer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
@@ -89,7 +90,10 @@ public final class OfflineLogCopy {
 
     private long truncate(boolean whole) throws IOException {
         long term =
-                VoteStorage.open(disk, new VoteStorage.Listener(DiskSpaceListener.NONE, _ -> {}))
+                VoteStorage.open(
+                                disk,
+                                new VoteStorage.Listener(
+                                        DiskSpaceListener.NONE, _ -> {}, new WriteTimer()))
                         .getTerm();
         try (SegmentLog log =
                 SegmentLog.open(settings.log(), SEGMENTS, Histogram.ofTimes(), (_, _) -> {})) {

@@ -65,7 +65,7 @@ final class RaftGroup implements ConsensusGroup {
     @Override
     public List<NodeId> members() {
         return log.member().stream()
-                .flatMap(member -> member.voters().stream())
+                .flatMap(member -> member.lastProgress().voters().stream())
                 .map(NodeId::new)
                 .toList();
     }
@@ -165,13 +165,14 @@ final class RaftGroup implements ConsensusGroup {
     }
 
     private RaftStatus raftStatus(RaftMember member) {
-        Optional<NodeId> leader = leaderTracker.leader().map(LeaderTerm::id);
+        long term = member.term();
+        Optional<NodeId> leader = leaderTracker.leaderIn(term).map(LeaderTerm::id);
         long now = runtime.steadyMillis();
         long heard = Math.max(transport.heardMillis(), leaderTracker.lastLedMillis());
         Duration heartbeat = settings.electionTimeout().dividedBy(RaftMember.HEARTBEATS);
         return new RaftStatus(
-                role(member, now - heard),
-                member.term(),
+                role(leader, now - heard),
+                term,
                 member.votedFor().map(NodeId::new),
                 leader,
                 log.lastAppliedIndex(),
@@ -181,12 +182,12 @@ final class RaftGroup implements ConsensusGroup {
                         : Duration.ZERO);
     }
 
-    private RaftRole role(RaftMember member, long silentMillis) {
-        if (leaderTracker.leads()) {
+    private RaftRole role(Optional<NodeId> leader, long silentMillis) {
+        if (leader.equals(Optional.of(self))) {
             return RaftRole.LEADER;
         }
-        boolean votes = member.voters().contains(self.value());
-        if (leaderTracker.leader().isPresent()) {
+        boolean votes = members().contains(self);
+        if (leader.isPresent()) {
             return votes ? RaftRole.FOLLOWER : RaftRole.LEARNER;
         }
         if (!votes) {

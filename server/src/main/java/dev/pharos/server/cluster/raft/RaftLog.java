@@ -191,8 +191,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                         new VoteStorage.Listener(
                                 diskGuard.retryingListener(
                                         () -> member().filter(RaftMember::flushVote).isPresent()),
-                                failure ->
-                                        broken("this member's vote cannot be written", failure)));
+                                failure -> broken("this member's vote cannot be written", failure),
+                                writes));
     }
 
     private ClusterParts createClusterParts(Cluster cluster) {
@@ -507,7 +507,12 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     void onLeadershipBegin(long term) {
         leaderTracker.becomeLeader(term);
         // the library does not report the members at a start
-        clusterParts.ifPresent(all -> leaderTracker.members(all.group().members()));
+        clusterParts
+                .flatMap(_ -> member())
+                .ifPresent(
+                        own ->
+                                leaderTracker.members(
+                                        own.voters().stream().map(NodeId::new).toList()));
         proposals.retrySentBefore(term);
         backlog.completeWhenApplied(ready);
         clusterParts.ifPresent(all -> all.group().announceCommit());

@@ -1,19 +1,15 @@
 package dev.pharos.server.cluster.raft;
 
 import com.alipay.sofa.jraft.Closure;
-import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.NodeManager;
-import com.alipay.sofa.jraft.RaftServiceFactory;
 import com.alipay.sofa.jraft.StateMachine;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import com.alipay.sofa.jraft.conf.Configuration;
-import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.RaftOptions;
-import com.alipay.sofa.jraft.rpc.RaftServerService;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.storage.LogStorage;
@@ -59,7 +55,7 @@ public final class RaftMember implements AutoCloseable {
     private static final long UNBOUNDED = -1;
     private static final Duration CLOSING_MAX = Duration.ofSeconds(2);
 
-    private final Node node;
+    private final LibraryNode node;
     private final RaftStorageFactory raftStorageFactory;
     private final Duration heartbeat;
 
@@ -79,7 +75,8 @@ public final class RaftMember implements AutoCloseable {
             RaftTransport transport,
             VoteStorage.Listener votes) {}
 
-    private RaftMember(Node node, RaftStorageFactory raftStorageFactory, Duration heartbeat) {
+    private RaftMember(
+            LibraryNode node, RaftStorageFactory raftStorageFactory, Duration heartbeat) {
         this.node = node;
         this.raftStorageFactory = raftStorageFactory;
         this.heartbeat = heartbeat;
@@ -107,7 +104,7 @@ public final class RaftMember implements AutoCloseable {
         NodeManager.getInstance().addAddress(self.getEndpoint());
         RaftMember member =
                 new RaftMember(
-                        RaftServiceFactory.createRaftNode(GROUP, self),
+                        new LibraryNode(GROUP, self),
                         raftStorageFactory,
                         settings.electionTimeout().dividedBy(HEARTBEATS));
         try {
@@ -115,7 +112,7 @@ public final class RaftMember implements AutoCloseable {
             if (member.voters().size() > 1) { // a group of one has committed its whole log
                 dependencies.replay().run();
             }
-            dependencies.transport().serve((RaftServerService) member.node, votes);
+            dependencies.transport().serve(member.node, votes);
             return member;
         } catch (IOException e) {
             member.close();
@@ -162,10 +159,14 @@ public final class RaftMember implements AutoCloseable {
         }
     }
 
-    /** Returns the ids of the voting members, as far as this member knows. */
+    /** Returns the ids of the voting members, as far as this member knows. Blocks. */
     public List<String> voters() {
-        Configuration now = ((NodeImpl) node).getCurrentConf();
-        return now == null ? List.of() : now.listPeers().stream().map(PeerId::getIp).toList();
+        return node.progress().voters();
+    }
+
+    /** Returns members and indexes without waiting for a disk that hangs. */
+    LibraryNode.Progress lastProgress() {
+        return node.lastProgress();
     }
 
     /** Returns the newest term that this member knows. */
@@ -175,24 +176,12 @@ public final class RaftMember implements AutoCloseable {
 
     /**
      * Returns the index of the last entry that was handed over as committed; 0 while this member
-     * stops.
+     * stops. Blocks.
      */
     public long committed() {
         try {
             return node.getLastCommittedIndex();
         } catch (IllegalStateException _) { // thrown by the library when it is stopping
-            return 0;
-        }
-    }
-
-    /**
-     * Returns the index of the last entry of any kind that was handed over; 0 while this member
-     * stops.
-     */
-    public long applied() {
-        try {
-            return node.getLastAppliedLogIndex();
-        } catch (IllegalStateException _) { // as above
             return 0;
         }
     }
@@ -227,7 +216,7 @@ public final class RaftMember implements AutoCloseable {
      */
     public void expectLeader(Duration within) {
         long heartbeats = Math.max(HEARTBEATS, within.dividedBy(heartbeat));
-        ((NodeImpl) node).getRaftOptions().setElectionHeartbeatFactor(Math.toIntExact(heartbeats));
+        node.getRaftOptions().setElectionHeartbeatFactor(Math.toIntExact(heartbeats));
         node.resetElectionTimeoutMs(Math.toIntExact(within.toMillis()));
     }
 
@@ -244,9 +233,7 @@ public final class RaftMember implements AutoCloseable {
         var reply =
                 new RaftReplyContext(
                         new NodeId(self), new CompletableFuture<>(), raftStorageFactory.votes());
-        var _ =
-                ((RaftServerService) node)
-                        .handleTimeoutNowRequest(request, new RpcRequestClosure(reply));
+        var _ = node.handleTimeoutNowRequest(request, new RpcRequestClosure(reply));
     }
 
     /**

@@ -5,8 +5,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Tells from samples of the log's writes whether the disk is very slow or hangs. It counts samples
- * instead of time, so that a pause of the whole process does not count as a slow disk.
+ * Tells from samples of the writes of log and votes whether the disk is very slow or hangs. It
+ * counts samples instead of time, so that a pause of the whole process does not count as a slow
+ * disk.
  *
  * <p>Thread: one samples, any reads.
  */
@@ -19,7 +20,7 @@ public final class SlowDiskDetector {
     /** Samples without a write after which nothing is known about the disk any more. */
     static final int IDLE_SAMPLES = 240;
 
-    private WriteTimer.Write last = new WriteTimer.Write(0, Duration.ZERO, true);
+    private volatile WriteTimer.Write last = new WriteTimer.Write(0, Duration.ZERO, true);
     private int slowSamples;
     private int idleSamples;
     private volatile Optional<Duration> slowWrite = Optional.empty();
@@ -41,5 +42,10 @@ public final class SlowDiskDetector {
     /** Returns the duration of the write that showed the disk to be slow; empty if it is not. */
     public Optional<Duration> slowWrite() {
         return slowWrite;
+    }
+
+    /** Returns whether the disk is slow, and its latest write had not ended at the last sample. */
+    boolean isHanging() {
+        return slowWrite.isPresent() && !last.hasEnded();
     }
 }

@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import dev.pharos.server.cluster.raft.storage.Disk;
 import dev.pharos.server.cluster.raft.storage.DiskSpaceListener;
 import dev.pharos.server.cluster.raft.storage.LogException;
+import dev.pharos.server.metrics.WriteTimer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -40,7 +41,7 @@ public final class VoteStorage implements RaftMetaStorage {
     private final Disk disk;
     private final Listener listener;
     private volatile long term;
-    private PeerId votedFor;
+    private volatile PeerId votedFor;
     private boolean full;
     private @Nullable IOException failure;
 
@@ -48,12 +49,14 @@ public final class VoteStorage implements RaftMetaStorage {
     private volatile boolean durable = true;
 
     /**
-     * Receives failures to write a vote.
+     * Observers of the writes of votes.
      *
      * @param diskSpace notified when there is no disk space for it; repeats the write
      * @param failed notified when the node must stop
+     * @param writes measures how long they take
      */
-    public record Listener(DiskSpaceListener diskSpace, Consumer<IOException> failed) {}
+    public record Listener(
+            DiskSpaceListener diskSpace, Consumer<IOException> failed, WriteTimer writes) {}
 
     private VoteStorage(Disk disk, Listener listener, long term, PeerId votedFor) {
         this.disk = disk;
@@ -127,6 +130,7 @@ public final class VoteStorage implements RaftMetaStorage {
         if (durable) {
             return;
         }
+        listener.writes().begin();
         try {
             write(disk, term, votedFor);
         } catch (LogException.Full e) {
@@ -143,6 +147,8 @@ public final class VoteStorage implements RaftMetaStorage {
             failure = new IOException("the vote could not be written to " + file + ": " + e, e);
             listener.failed().accept(failure);
             throw failure;
+        } finally {
+            listener.writes().end();
         }
         durable = true;
         if (full) {
@@ -169,7 +175,7 @@ public final class VoteStorage implements RaftMetaStorage {
     }
 
     @Override
-    public synchronized long getTerm() {
+    public long getTerm() {
         return term;
     }
 
@@ -179,7 +185,7 @@ public final class VoteStorage implements RaftMetaStorage {
     }
 
     @Override
-    public synchronized PeerId getVotedFor() {
+    public PeerId getVotedFor() {
         return votedFor;
     }
 

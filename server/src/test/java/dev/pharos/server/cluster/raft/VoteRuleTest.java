@@ -22,6 +22,7 @@ import dev.pharos.server.cluster.raft.storage.FileDisk;
 import dev.pharos.server.cluster.raft.storage.LogException;
 import dev.pharos.server.cluster.raft.storage.SimDisk;
 import dev.pharos.server.metrics.Histogram;
+import dev.pharos.server.metrics.WriteTimer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -172,7 +173,8 @@ final class VoteRuleTest {
                 diskSpace,
                 failure -> {
                     throw new UncheckedIOException(failure);
-                });
+                },
+                new WriteTimer());
     }
 
     private static RaftMember start(Path folder, Disk votes, RaftTransport transport)

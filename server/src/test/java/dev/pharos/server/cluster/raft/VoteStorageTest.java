@@ -9,6 +9,7 @@ import dev.pharos.server.cluster.raft.storage.FileDisk;
 import dev.pharos.server.cluster.raft.storage.LogException;
 import dev.pharos.server.cluster.raft.storage.SimDisk;
 import dev.pharos.server.metrics.Histogram;
+import dev.pharos.server.metrics.WriteTimer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +73,9 @@ final class VoteStorageTest {
         SimDisk small = new SimDisk(1);
         VoteStorage.create(small);
         Rooms rooms = new Rooms();
-        VoteStorage votes = VoteStorage.open(small, new VoteStorage.Listener(rooms, failures::add));
+        VoteStorage votes =
+                VoteStorage.open(
+                        small, new VoteStorage.Listener(rooms, failures::add, new WriteTimer()));
         small.limit(small.usedBytes());
         assertThat(votes.setTermAndVotedFor(7, OTHER)).isFalse();
         assertThat(votes.setTermAndVotedFor(8, OTHER)).isFalse();
@@ -84,7 +87,9 @@ final class VoteStorageTest {
         assertThat(votes.knows(8)).isTrue();
         assertThat(votes.knows(9)).as("a term that is not written").isFalse();
         assertThat(rooms.heard).containsExactly("gone", "back");
-        VoteStorage again = VoteStorage.open(small, new VoteStorage.Listener(rooms, failures::add));
+        VoteStorage again =
+                VoteStorage.open(
+                        small, new VoteStorage.Listener(rooms, failures::add, new WriteTimer()));
         assertThat(again.getTerm()).isEqualTo(8);
         assertThat(again.getVotedFor()).isEqualTo(OTHER);
         assertThat(failures).isEmpty();
@@ -126,7 +131,8 @@ final class VoteStorageTest {
 
     private VoteStorage open() throws IOException {
         return VoteStorage.open(
-                disk(), new VoteStorage.Listener(DiskSpaceListener.NONE, failures::add));
+                disk(),
+                new VoteStorage.Listener(DiskSpaceListener.NONE, failures::add, new WriteTimer()));
     }
 
     private FileDisk disk() throws IOException {

@@ -85,7 +85,7 @@ final class FaultCluster implements AutoCloseable {
         }
         list(SIZE);
         for (int i = 0; i < SIZE; i++) {
-            SmallDisk disk = SmallDisk.at(folder.resolve("disk" + i), DISK_MEGABYTES);
+            SmallDisk disk = SmallDisk.withExt4(folder.resolve("disk" + i), DISK_MEGABYTES);
             closing.push(disk::close);
             disks.add(disk);
             NodeProcess node = startNode(i, Files.createDirectory(disk.folder().resolve("data")));

@@ -31,6 +31,7 @@ enum FaultKind {
     NARROW_LINK("delay and loss at a node"),
     FULL_DISK("full disk"),
     SLOW_DISK("slow disk"),
+    HANGING_DISK("hanging disk"),
     CLOCK_JUMP("clock jumps by a day"),
     REPLACE_NODE("a node is replaced by an empty one"),
     ADD_AND_REMOVE_NODE("a fourth node joins and leaves"),
@@ -99,6 +100,14 @@ enum FaultKind {
             case SLOW_DISK -> {
                 try (FaultyDisk _ = FaultyDisk.slow(cluster.node(victim), BRIEF)) {
                     Loops.pass(LONG);
+                }
+            }
+            case HANGING_DISK -> {
+                cluster.disk(victim).hang();
+                try {
+                    Loops.pass(LONG);
+                } finally {
+                    cluster.disk(victim).resume();
                 }
             }
             case CLOCK_JUMP -> jump(cluster, victim);
