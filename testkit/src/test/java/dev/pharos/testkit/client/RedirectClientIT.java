@@ -95,7 +95,16 @@ final class RedirectClientIT {
 
                 move(follower, followers.getFirst());
                 await().atMost(SOON).until(() -> !connections(cut).isEmpty());
-                await().atMost(SOON).until(() -> connections(cut).isEmpty());
+                await().atMost(SOON)
+                        .until(
+                                () -> {
+                                    if (cut.takesPart()) { // an election on a busy machine has
+                                        // ended the test's fault
+                                        transferLead(cut, followers.getLast());
+                                        transferLead(follower, leader);
+                                    }
+                                    return connections(cut).isEmpty();
+                                });
                 publish(leader, "three");
                 client.expectContent(CONFIG, "three", SOON);
             }
@@ -125,6 +134,11 @@ final class RedirectClientIT {
         return ClientProcess.start(
                 ClientRelease.NACOS_2_5,
                 ClientWorkspace.at(servers, FOLDER.resolve(name), "client"));
+    }
+
+    /** Does nothing at a node that does not lead. */
+    private static void transferLead(Curl from, NodeProcess to) {
+        from.send("POST", "/v1/core/ops/raft", "command", "transferLeader", "value", to.address());
     }
 
     private static void move(Curl from, NodeProcess to) {
