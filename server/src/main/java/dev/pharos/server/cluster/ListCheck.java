@@ -74,19 +74,32 @@ record ListCheck(
                 mistake(seed).ifPresent(mistakes::add);
                 continue;
             }
+            changedPeerPort(seed).ifPresent(mistakes::add);
             NodeAddress twin = staying.putIfAbsent(member.get(), address);
             if (twin != null) {
                 mistakes.add(twin + " and " + address + " are the same node; name it once");
             }
         }
+        List<NodeId> unlisted = new ArrayList<>(membership.voters());
+        unlisted.removeAll(staying.keySet());
         List<Node> nodes = new ArrayList<>();
-        for (NodeId voter : membership.voters()) {
-            nodes.add(
-                    staying.containsKey(voter)
-                            ? staying(voter)
-                            : leaving(voter, list, joining, staying.size()));
+        List<NodeAddress> additional = new ArrayList<>();
+        for (NodeAddress address : joining) {
+            Optional<NodeId> replaced =
+                    MembershipChange.replaced(observation, membership, list, address)
+                            .filter(unlisted::contains)
+                            .findFirst();
+            replaced.ifPresentOrElse(unlisted::remove, () -> additional.add(address));
+            nodes.add(joining(address, replaced));
         }
-        joining.forEach(address -> nodes.add(joining(address)));
+        for (NodeId voter : unlisted) {
+            if (MembershipChange.mayReturn(list, membership, observation.reaches(voter))) {
+                staying.put(voter, address(voter));
+            } else {
+                nodes.add(leaving(voter, list, additional.size(), unlisted.size()));
+            }
+        }
+        staying.keySet().forEach(voter -> nodes.add(staying(voter)));
         nodes.sort(byAddress());
         mistakes.addAll(countMistakes(staying.keySet(), joining));
         return new ListPreview(nodes, mistakes);
@@ -133,9 +146,35 @@ record ListCheck(
         if (seed.isDnsName() && resolver.addresses(seed.address().host()).isEmpty()) {
             return Optional.of("the name " + seed.address().host() + " resolves to no address");
         }
+        Optional<SeedStatus> status = status(seed.address());
+        return status.flatMap(one -> MembershipChange.levelObstacle(one, membership))
+                .map(finding -> finding.cause() + "; " + finding.remedy())
+                .or(() -> status.flatMap(this::refusal));
+    }
+
+    private Optional<String> refusal(SeedStatus seed) {
+        return new ClusterFindings(observation)
+                .specialRemedies(List.of(seed))
+                .map(
+                        remedy ->
+                                seed.seed().address()
+                                        + " cannot join: "
+                                        + seed.problem()
+                                        + "; "
+                                        + remedy);
+    }
+
+    /** A running member keeps its peer port, so nodes would no longer reach it. */
+    private Optional<String> changedPeerPort(SeedNode seed) {
+        int listed = seed.peerPort(timing.portOffset());
         return status(seed.address())
-                .flatMap(status -> MembershipChange.levelObstacle(status, membership))
-                .map(finding -> finding.cause() + "; " + finding.remedy());
+                .filter(now -> now.reached() || observation.isSelf(now))
+                .map(now -> now.seed().peerPort(timing.portOffset()))
+                .filter(port -> port != listed)
+                .map(
+                        port ->
+                                "%s runs with the peer port %d, not %d; correct its entry, or stop it before the edit"
+                                        .formatted(seed.address(), port, listed));
     }
 
     private Node staying(NodeId member) {
@@ -143,7 +182,7 @@ record ListCheck(
                 address(member), Change.STAYS, observation.reaches(member) ? "" : "not reached");
     }
 
-    private Node joining(NodeAddress address) {
+    private Node joining(NodeAddress address, Optional<NodeId> replaced) {
         String when =
                 status(address)
                         .filter(SeedStatus::isTried)
@@ -153,16 +192,19 @@ record ListCheck(
                                                 ? "once it has caught up"
                                                 : "once it is reached; now: " + seed.problem())
                         .orElse("once it runs, and one member lists it");
-        return new Node(address, Change.JOINS, when);
+        String instead =
+                replaced.map(old -> "in place of the former member at " + address(old) + ", ")
+                        .orElse("");
+        return new Node(address, Change.JOINS, instead + when);
     }
 
-    private Node leaving(NodeId member, SeedList list, List<NodeAddress> joining, int staying) {
+    private Node leaving(NodeId member, SeedList list, int joining, int leaving) {
         Duration delay = list.mayGrow() ? timing.dnsRemovalDelay() : timing.removalDelay();
         StringBuilder when =
                 new StringBuilder(delay.toSeconds() + " s after no running member lists it");
-        if (!joining.isEmpty()) {
+        if (joining > 0) {
             when.append(
-                    membership.voters().size() - staying > joining.size()
+                    leaving > joining
                             ? "; one member stays for each node that has not joined yet"
                             : ", and a new node has its vote");
         }

@@ -157,22 +157,30 @@ sealed interface MembershipChange {
         return seeds.stream().anyMatch(seedNodes -> seedNodes.find(address).isPresent());
     }
 
-    /**
-     * A member that was known at this address, and is not reachable anywhere now, has lost its
-     * data.
-     */
     private static MembershipChange addition(
             ClusterObservation observation, Membership membership, SeedStatus seed) {
         NodeId node = seed.id().orElseThrow();
+        return replaced(observation, membership, observation.seedList(), seed.seed().address())
+                .<MembershipChange>map(voter -> new Replace(voter, node))
+                .findFirst()
+                .orElse(new Add(node));
+    }
+
+    /**
+     * Returns the members whose place a new node at this address can take. A member that was known
+     * there, and is not reachable anywhere now, has lost its data.
+     */
+    static Stream<NodeId> replaced(
+            ClusterObservation observation,
+            Membership membership,
+            SeedList list,
+            NodeAddress address) {
         return membership.voters.stream()
                 .filter(voter -> !observation.reaches(voter))
                 .filter(
                         voter ->
-                                seed.seed().address().equals(membership.known.get(voter))
-                                        || isGoneFromName(observation, membership, voter))
-                .<MembershipChange>map(voter -> new Replace(voter, node))
-                .findFirst()
-                .orElse(new Add(node));
+                                address.equals(membership.known.get(voter))
+                                        || isGoneFromName(observation, membership, list, voter));
     }
 
     /**
@@ -183,13 +191,11 @@ sealed interface MembershipChange {
      * the address is gone.
      */
     private static boolean isGoneFromName(
-            ClusterObservation observation, Membership membership, NodeId voter) {
-        return observation
-                        .seedList()
-                        .dnsName()
-                        .filter(dnsName -> dnsName.addresses() <= membership.voters.size())
+            ClusterObservation observation, Membership membership, SeedList list, NodeId voter) {
+        return list.dnsName()
+                        .filter(name -> name.addresses() <= membership.voters.size())
                         .isPresent()
-                && isUnlisted(observation, membership, List.of(observation.own().seeds()), voter);
+                && isUnlisted(observation, membership, List.of(list.seeds()), voter);
     }
 
     /** Returns the members that no list names, those first that are out of reach. */
@@ -199,30 +205,25 @@ sealed interface MembershipChange {
             return List.of();
         }
         return membership.voters.stream()
-                .filter(voter -> isRemovable(observation, membership, seeds, voter))
+                .filter(
+                        voter ->
+                                !mayReturn(
+                                        observation.seedList(),
+                                        membership,
+                                        observation.reaches(voter)))
+                .filter(voter -> isUnlisted(observation, membership, seeds, voter))
                 .sorted(Comparator.comparing(observation::reaches))
                 .toList();
     }
 
     /**
-     * A DNS name resolves to the nodes that run at the moment, so a member that is missing from it
-     * may be away only for a short time.
+     * Returns whether a member stays although a list lacks it. A DNS name resolves to the nodes
+     * that run at the moment, so the member may be away only for a short time.
      */
-    private static boolean isRemovable(
-            ClusterObservation observation,
-            Membership membership,
-            List<SeedNodes> seeds,
-            NodeId voter) {
-        boolean mayReturn =
-                observation
-                        .seedList()
-                        .dnsName()
-                        .filter(
-                                dnsName ->
-                                        observation.reaches(voter)
-                                                || membership.voters.size() <= dnsName.expected())
-                        .isPresent();
-        return !mayReturn && isUnlisted(observation, membership, seeds, voter);
+    static boolean mayReturn(SeedList list, Membership membership, boolean isReached) {
+        return list.dnsName()
+                .filter(name -> isReached || membership.voters.size() <= name.expected())
+                .isPresent();
     }
 
     private static boolean isUnlisted(

@@ -385,7 +385,49 @@ final class ClusterMembershipTest {
                         "the list names none of the members; is it that of another cluster?");
         assertThat(preview(asked, Optional.of("127.0.0.1:1\n127.0.0.1:x")).getLast())
                 .startsWith("the list line 2: ");
+        assertThat(
+                        preview(
+                                        asked,
+                                        Optional.of(
+                                                testCluster.list(0, 1)
+                                                        + "\n127.0.0.1:3?raft_port=9"))
+                                .getLast())
+                .startsWith("127.0.0.1:3 runs with the peer port");
         assertThat(asked.voters()).hasSize(3);
+    }
+
+    @Test
+    void previewsAnEntryOfAnotherCluster() throws IOException {
+        List<TestNode> all = startThree();
+        awaitVoters(List.of(testCluster.start(3, "d", testCluster.list(3))), "d");
+        testCluster.write(0, testCluster.list(0, 1, 2, 3));
+
+        await().untilAsserted(
+                        () ->
+                                assertThat(preview(all.get(0), Optional.empty()))
+                                        .anyMatch(
+                                                line ->
+                                                        line.startsWith("127.0.0.1:4 cannot join")
+                                                                && line.contains(
+                                                                        "belongs to the cluster")));
+    }
+
+    /** Without the leader, the replacement is not made. */
+    @Test
+    void previewsAWipedMemberInOneLine() throws IOException {
+        List<TestNode> all = startThree();
+        await().until(() -> all.get(1).stateFile().content().known().size() == 3);
+        testCluster.stop(all.get(0));
+        testCluster.stop(all.get(2));
+        testCluster.wipe(2);
+        testCluster.start(2, "d", testCluster.list(0, 1, 2));
+
+        await().untilAsserted(
+                        () ->
+                                assertThat(preview(all.get(1), Optional.empty()))
+                                        .filteredOn(line -> line.startsWith("127.0.0.1:3"))
+                                        .containsExactly(
+                                                "127.0.0.1:3 JOINS in place of the former member at 127.0.0.1:3, once it has caught up"));
     }
 
     private static void awaitObstacle(TestNode node, FindingKind kind) {
@@ -520,6 +562,11 @@ final class ClusterMembershipTest {
                                                 .size()
                                         == 2);
         assertThat(one.voters()).contains(three.id());
+        await().untilAsserted(
+                        () ->
+                                assertThat(preview(one, Optional.empty()))
+                                        .hasSize(3)
+                                        .endsWith("127.0.0.3:1 STAYS not reached"));
         TestNode other = testCluster.startApart(3, "d", named(hosts));
         hosts.add(TestCluster.host(3));
 
