@@ -29,6 +29,9 @@ record ClusterFindings(ClusterObservation observation) {
     private static final Duration CLOCK_OFF = Duration.ofSeconds(45);
     private static final Phrase THIS_NODE = new Phrase("this node", "本节点");
 
+    /** Chinese has spaces around an address, but not around its own words. */
+    private static final Phrase SPACED = new Phrase("{node}", " {node} ");
+
     /** Returns all findings. {@code nowMillis} is the time of this node's wall clock. */
     List<Finding> all(long nowMillis) {
         List<Finding> all = new ArrayList<>();
@@ -152,7 +155,7 @@ record ClusterFindings(ClusterObservation observation) {
                                         observation.seedList().source(),
                                         Phrase.list(List.of(other.seed(), seed.seed())))
                                 : FindingKind.FOLDER_COPIED.at(
-                                        seed.seed(), handshake.id(), other.seed()));
+                                        seed.seed(), handshake.id(), SPACED.with(other.seed())));
             }
         }
         return Optional.empty();

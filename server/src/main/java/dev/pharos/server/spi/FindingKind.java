@@ -60,7 +60,7 @@ public enum FindingKind {
     NOT_LISTED_THERE(
             "lists-differ",
             "{place} refuses this node: {reason}",
-            "{place} 拒绝了本节点，因为其列表中没有本节点连接时所用的地址",
+            "{place} 拒绝了本节点，因为其列表中没有本节点连接时所用的地址：{reason}",
             "give all nodes the same list, with the addresses that they connect from; or set"
                     + " the same pharos.cluster.secret on all",
             "请让所有节点使用相同的列表，并写入它们发起连接所用的地址；或在所有节点上设置相同的 pharos.cluster.secret"),
@@ -87,7 +87,7 @@ public enum FindingKind {
     ENTRY_NOT_A_NODE(
             "entry-not-a-node",
             "another program answers at the port for nodes of {place}: {reason}",
-            "{place} 的节点间通信端口上应答的是其他程序",
+            "{place} 的节点间通信端口上应答的是其他程序：{reason}",
             "list the node by its HTTP port, whose port for nodes is 1000 below; or end that"
                     + " program, and start the node",
             "请在列表中写节点的 HTTP 端口（节点间通信端口为其减 1000）；或结束该程序并启动节点"),
@@ -100,14 +100,14 @@ public enum FindingKind {
     WRONG_SECRET(
             "wrong-secret",
             "{place} and this node have different secrets: {reason}",
-            "{place} 与本节点的密钥不同",
+            "{place} 与本节点的密钥不同：{reason}",
             "set the same pharos.cluster.secret on both, and restart the one that you"
                     + " changed; `pharos cluster token` prints that of a member",
             "请在两个节点上设置相同的 pharos.cluster.secret，并重启被修改的节点；在成员上执行 `pharos cluster token` 可输出其密钥"),
     VERSION_CANNOT_JOIN(
             "version-cannot-join",
             "{place} runs a version that cannot work with this one: {reason}",
-            "{place} 运行的版本无法与本节点协作",
+            "{place} 运行的版本无法与本节点协作：{reason}",
             "install the same release on both; `pharos --version` prints it",
             "请在两个节点上安装相同的版本；`pharos --version` 可显示版本"),
     OTHER_CLUSTER(
@@ -482,13 +482,13 @@ public enum FindingKind {
     DISK_SLOW(
             "disk-slow",
             "the disk is very slow: a write of the log took {millis} ms or more",
-            "磁盘非常慢：一次日志写入耗时至少 {millis} 毫秒",
+            "磁盘非常慢：一次 Raft 日志写入耗时至少 {millis} 毫秒",
             "find out what else uses the disk, or move the data folder to a faster one",
             "请检查还有什么在使用该磁盘，或将数据目录移到更快的磁盘"),
     DISK_FAILED(
             "disk-failed",
             "the log cannot be written: {reason}",
-            "日志无法写入：{reason}",
+            "Raft 日志无法写入：{reason}",
             "repair the disk of the data folder, then start this node again",
             "请修复数据目录所在的磁盘，然后重启本节点"),
     WRITES_REFUSED(
@@ -529,7 +529,7 @@ public enum FindingKind {
             "client-over-share",
             "it uses its share of the memory for {kind}, {size} ({key}), and gets no more"
                     + " while more than {percent} % are in use",
-            "该客户端已用完其内存份额 {size}（{key}）；总用量超过 {percent} % 期间不再为其分配",
+            "该客户端已用完其用于 {kind} 的内存份额 {size}（{key}）；总用量超过 {percent} % 期间不再为其分配",
             "see what it registers, or give the node a larger heap",
             "请检查它注册了什么，或加大节点的堆"),
     INSTANCES_NOT_CHECKED(

@@ -35,6 +35,22 @@ final class FindingKindTest {
         assertThat(commands(finding.remedyText().chinese())).isEqualTo(commands(finding.remedy()));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void hasTheSameFactsInBothLanguages(FindingKind kind) {
+        for (Phrase template : List.of(kind.cause(), kind.remedy())) {
+            assertThat(facts(template.chinese())).isEqualTo(facts(template.english()));
+        }
+    }
+
+    /** The place is shown beside each finding anyway. */
+    private static List<String> facts(String template) {
+        return Phrase.of(template).placeholders().stream()
+                .filter(name -> !name.equals("place"))
+                .sorted()
+                .toList();
+    }
+
     private static List<String> commands(String remedy) {
         return Pattern.compile("`[^`]+`")
                 .matcher(remedy)
