@@ -145,7 +145,8 @@ final class ServiceCli {
             format.err()
                     .println(
                             "pharos: no such event is known; check the name, --group and"
-                                    + " --namespace");
+                                    + " --namespace. Nodes keep only the latest events, and only"
+                                    + " while they run");
         }
         if (!silent.isEmpty()) {
             format.err()

@@ -83,7 +83,8 @@ final class ServiceCliTest {
                         "DISABLED 127.0.1.2",
                         "REGISTERED 127.0.1.2",
                         "REGISTERED 127.0.1.10");
-        assertThat(run("history", "unknown").err()).contains("no such event is known");
+        assertThat(run("history", "unknown").err())
+                .contains("no such event is known", "only while they run");
     }
 
     @Test
