@@ -58,7 +58,7 @@ public final class ClusterCheck {
             // The last resort is for operators, and not for the 503 that every client gets.
             all.add(
                     reason.kind() == FindingKind.NO_MAJORITY
-                            ? FindingKind.MAJORITY_AWAY.at(reason.place())
+                            ? FindingKind.MAJORITY_AWAY.at(reason.place(), reason.causeText())
                             : reason);
         } else {
             countElection(observation.own().status().orElseThrow().term());

@@ -262,15 +262,16 @@ public enum FindingKind {
             "{remedies}"),
     MAJORITY_AWAY(
             "no-majority",
-            "this node reaches no majority of the members, and refuses durable writes",
-            "本节点连接不到过半数的成员，因此拒绝持久化写入",
+            "this node reaches no majority of the members, and refuses durable writes: {missing}",
+            "本节点拒绝持久化写入：{missing}",
             "start the missing nodes, or repair the network between them. If most are gone"
-                    + " for good, stop this node, run `pharos backup last.backup` and `pharos"
-                    + " restore"
-                    + " last.backup --force --keep-database`, and start it and then the others with"
-                    + " empty data folders",
+                    + " for good, stop this node, and run `pharos backup last.backup` and"
+                    + " `pharos restore last.backup --force --keep-database`; put any new"
+                    + " addresses into the list on all nodes; start this node, and then the others"
+                    + " with empty data folders. Never start the lost machines with their old data",
             "请启动缺失的节点，或修复节点间的网络。如果多数节点已永久丢失，请停止本节点，执行 `pharos backup last.backup` 和 `pharos"
-                    + " restore last.backup --force --keep-database`，再启动本节点，然后用空的数据目录启动其他节点"),
+                    + " restore last.backup --force --keep-database`；如有新地址，先写入所有节点的列表；"
+                    + "再启动本节点，然后用空的数据目录启动其他节点。切勿再用旧数据启动已丢失的机器"),
     MAJORITY_WIPED(
             "majority-wiped",
             "{missing}; {count}",

@@ -10,6 +10,8 @@ import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.cluster.ShiftedClock;
 import dev.pharos.testkit.cluster.TestCertificate;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -105,13 +107,30 @@ final class DoctorFaultIT {
     }
 
     @Test
-    void remediesOfAWipedMajorityAndOfAMissingFounderWorkAsPrinted() {
+    void remediesThatAreCommandsWorkAsPrinted() throws IOException {
         try (NodeCluster cluster = NodeCluster.start(HOME.resolve("wiped"), 3)) {
             NodeProcess last = cluster.nodes().getFirst();
             List<NodeProcess> others = cluster.nodes().subList(1, 3);
             await().until(() -> publish(last));
             others.forEach(NodeProcess::kill);
             awaitFinding(last, "no-majority");
+            String lastResort = doctor(last).text();
+            assertThat(lastResort)
+                    .contains(others.getFirst().address() + " not reached for", "their old data");
+            last.stop();
+            runCommands(lastResort, last);
+            Files.delete(last.folder().resolve("last.backup"));
+            last.restart();
+            others.forEach(DoctorFaultIT::restartEmpty);
+            cluster.nodes().forEach(DoctorFaultIT::awaitNone);
+
+            NodeProcess drained = others.getFirst();
+            await().until(() -> CliProcess.types("drain", data(drained)).status() == 0);
+            awaitFinding(drained, "node-draining");
+            runCommands(doctor(drained).text(), drained);
+            cluster.nodes().forEach(DoctorFaultIT::awaitNone);
+
+            others.forEach(NodeProcess::kill);
             others.forEach(DoctorFaultIT::restartEmpty);
             awaitFinding(last, "majority-wiped");
             awaitFinding(others.getFirst(), "on the member " + last.address());
