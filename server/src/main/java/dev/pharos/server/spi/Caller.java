@@ -6,12 +6,13 @@ import java.util.Locale;
 /**
  * Origin of a request, as far as it is known.
  *
- * @param ip the source address, or the one that a trusted proxy reports
+ * @param ip the source address; or the claimed one, in the APIs where Nacos believes that
  * @param agent the client's name and version; empty if it sends none
  * @param app the application that the client names; empty if it names none
  * @param user the authenticated user; empty where no login is needed
+ * @param claimedIp the address that a proxy or the client itself names; else the source address
  */
-public record Caller(String ip, String agent, String app, String user) {
+public record Caller(String ip, String agent, String app, String user, String claimedIp) {
     /** User name of whoever owns the data folder of a node, and so may do everything. */
     public static final String OPERATOR = "(operator)";
 
@@ -23,6 +24,11 @@ public record Caller(String ip, String agent, String app, String user) {
 
     /** This node, for what it does without being asked. */
     public static final Caller NODE = new Caller("127.0.0.1", "", "", SERVER);
+
+    /** Creates a caller with one address. */
+    public Caller(String ip, String agent, String app, String user) {
+        this(ip, agent, app, user, ip);
+    }
 
     /** Returns whether the caller identifies itself as a Nacos client, unlike curl and scripts. */
     public boolean isSdk() {

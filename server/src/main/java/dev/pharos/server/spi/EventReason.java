@@ -15,10 +15,16 @@ public sealed interface EventReason {
         private static final int TEXT_MAX = 128;
 
         public Requested {
-            if (caller.agent().length() > TEXT_MAX || caller.app().length() > TEXT_MAX) {
+            // Behind a proxy the source address would be the same in all events.
+            if (!caller.ip().equals(caller.claimedIp())
+                    || caller.agent().length() > TEXT_MAX
+                    || caller.app().length() > TEXT_MAX) {
                 caller =
                         new Caller(
-                                caller.ip(), cut(caller.agent()), cut(caller.app()), caller.user());
+                                caller.claimedIp(),
+                                cut(caller.agent()),
+                                cut(caller.app()),
+                                caller.user());
             }
         }
 

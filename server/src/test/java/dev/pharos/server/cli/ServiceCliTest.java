@@ -49,7 +49,7 @@ final class ServiceCliTest {
         String lasting = "preserved.heart.beat.timeout=3600000,preserved.ip.delete.timeout=3600000";
         client.send(
                 "/v1/ns/instance",
-                Map.of(),
+                service.equals("carts") ? Map.of("X-Forwarded-For", "192.0.2.7") : Map.of(),
                 Map.of(
                         "serviceName",
                         service,
@@ -85,6 +85,11 @@ final class ServiceCliTest {
                         "REGISTERED 127.0.1.10");
         assertThat(run("history", "unknown").err())
                 .contains("no such event is known", "only while they run");
+    }
+
+    @Test
+    void namesTheCallerBehindAProxy() {
+        assertThat(run("history", "carts").out()).contains("request from 192.0.2.7");
     }
 
     @Test

@@ -63,7 +63,11 @@ public final class Request {
         if (api == Api.NAMING_V1 || api == Api.CONSOLE_V1 || api == Api.PROMETHEUS) {
             String app = call.parameter("app").orElse("");
             return new Caller(
-                    socketIp(), version.filter(Request::isSdk).orElse(agent), app, call.user());
+                    socketIp(),
+                    version.filter(Request::isSdk).orElse(agent),
+                    app,
+                    call.user(),
+                    ip());
         }
         Optional<String> named = api == Api.CONFIG_V1 ? Optional.empty() : call.parameter("app");
         String app =
