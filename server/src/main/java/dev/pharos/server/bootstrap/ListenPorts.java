@@ -83,7 +83,7 @@ record ListenPorts(String address, int http, int grpc) {
                 .map(
                         _ ->
                                 FindingKind.PORT_TAKEN.at(
-                                        "port " + port, port, PortOwner.describe(port), key));
+                                        "port " + port, port, PortOwner.describe(address), key));
     }
 
     /** Java has one type for all failures to bind, and the native transport has none. */

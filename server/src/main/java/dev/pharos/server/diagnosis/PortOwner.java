@@ -1,17 +1,26 @@
 package dev.pharos.server.diagnosis;
 
 import dev.pharos.server.spi.Phrase;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds the process that listens at a TCP port, from {@code /proc} of Linux. */
+/** Finds the process that keeps a TCP address from being bound, from {@code /proc} of Linux. */
 public final class PortOwner {
     private static final Path PROC = Path.of("/proc");
     private static final String LISTENING = "0A";
@@ -22,8 +31,8 @@ public final class PortOwner {
     private PortOwner() {}
 
     /** Returns its name and id, as far as this user may see them. Blocks. */
-    public static Phrase describe(int port) {
-        Set<String> sockets = sockets(port);
+    public static Phrase describe(InetSocketAddress wanted) {
+        Set<String> sockets = sockets(wanted);
         return ProcessHandle.allProcesses()
                 .filter(process -> !sockets.isEmpty() && holdsAny(process.pid(), sockets))
                 .findFirst()
@@ -42,22 +51,57 @@ public final class PortOwner {
                 .orElse("?");
     }
 
-    private static Set<String> sockets(int port) {
+    /** Returns the sockets in the way. Others may have the same port at another address. */
+    private static Set<String> sockets(InetSocketAddress wanted) {
+        InetAddress host = wanted.getAddress();
+        Map<String, InetAddress> listeners = listeners(wanted.getPort());
+        Set<String> sure = new HashSet<>();
+        Set<String> likely = new HashSet<>();
+        listeners.forEach(
+                (socket, at) -> {
+                    boolean isSameFamily =
+                            at instanceof Inet6Address == host instanceof Inet6Address;
+                    if (host.isAnyLocalAddress()
+                            || at.equals(host)
+                            || (at.isAnyLocalAddress() && isSameFamily)) {
+                        sure.add(socket);
+                    } else if (at.isAnyLocalAddress() && at instanceof Inet6Address) {
+                        likely.add(socket); // the table does not show if it takes IPv4 too
+                    }
+                });
+        return sure.isEmpty() ? likely : sure;
+    }
+
+    /** Returns the sockets that listen at a port, each with its address. */
+    private static Map<String, InetAddress> listeners(int port) {
         String end = ":" + HexFormat.of().withUpperCase().toHexDigits((short) port);
-        Set<String> sockets = new HashSet<>();
+        Map<String, InetAddress> sockets = new HashMap<>();
         for (String table : List.of("net/tcp", "net/tcp6")) {
-            try (Stream<String> lines = Files.lines(PROC.resolve(table))) {
-                lines.map(line -> line.strip().split(" +"))
-                        .filter(
-                                row ->
-                                        row.length > INODE
-                                                && row[ADDRESS].endsWith(end)
-                                                && row[STATE].equals(LISTENING))
-                        .forEach(row -> sockets.add("socket:[" + row[INODE] + "]"));
-            } catch (IOException | UncheckedIOException _) { // another system, or no IPv6
+            try (BufferedReader lines = Files.newBufferedReader(PROC.resolve(table))) {
+                for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                    String[] row = line.strip().split(" +", -1);
+                    if (row.length > INODE
+                            && row[ADDRESS].endsWith(end)
+                            && row[STATE].equals(LISTENING)) {
+                        sockets.put(
+                                "socket:[" + row[INODE] + "]", host(row[ADDRESS].replace(end, "")));
+                    }
+                }
+            } catch (IOException _) { // another system, or no IPv6
             }
         }
         return sockets;
+    }
+
+    /** The kernel prints an address as words of 32 bits, in the byte order of the machine. */
+    private static InetAddress host(String hex) throws UnknownHostException {
+        ByteBuffer words = ByteBuffer.wrap(HexFormat.of().parseHex(hex));
+        byte[] bytes = new byte[words.remaining()];
+        ByteBuffer.wrap(bytes)
+                .order(ByteOrder.nativeOrder())
+                .asIntBuffer()
+                .put(words.asIntBuffer());
+        return InetAddress.getByAddress(bytes);
     }
 
     private static boolean holdsAny(long pid, Set<String> sockets) {
