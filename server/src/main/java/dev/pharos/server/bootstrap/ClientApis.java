@@ -39,6 +39,7 @@ record ClientApis(
                         runtime,
                         info.view(),
                         info.readiness(),
+                        info.refusals(),
                         services.instances(),
                         services.catalog(),
                         services.subscriptions(),

@@ -265,7 +265,10 @@ final class HttpApis {
     Router mainRouter() {
         String context = info.endpoints().context();
         return Routers.of(
-                operations.stream().map(one -> route(one, context)).toList(), context, runtime);
+                        operations.stream().map(one -> route(one, context)).toList(),
+                        context,
+                        runtime)
+                .with(info.refusals());
     }
 
     /** Returns the router of the port that Nacos 3 has for web consoles. */
@@ -278,7 +281,7 @@ final class HttpApis {
         files.forEach(one -> routes.add(route(one, context)));
         Operation.of("Health", new ActuatorEndpoints(Optional.empty(), health))
                 .forEach(one -> routes.add(route(one, "")));
-        return Routers.of(routes, context, runtime);
+        return Routers.of(routes, context, runtime).with(info.refusals());
     }
 
     private Route route(Operation operation, String context) {

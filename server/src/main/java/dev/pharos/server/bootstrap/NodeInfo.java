@@ -1,12 +1,14 @@
 package dev.pharos.server.bootstrap;
 
 import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.FormationControl;
 import dev.pharos.server.spi.Maintenance;
+import dev.pharos.server.spi.NamedRefusals;
 import dev.pharos.server.spi.Readiness;
 import java.util.Optional;
 import java.util.function.Function;
@@ -32,4 +34,11 @@ record NodeInfo(
         FormationControl formation,
         Findings findings,
         Supplier<HttpResponse> metrics,
-        ConsoleSources console) {}
+        ConsoleSources console) {
+    /** Returns what names this node in its refusals, if it is one of a cluster. */
+    NamedRefusals refusals() {
+        return settings.of(SettingKeys.STANDALONE)
+                ? NamedRefusals.NONE
+                : new NamedRefusals(Optional.of(view.now().ownNode().address()));
+    }
+}

@@ -44,6 +44,7 @@ import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.ChangeEvent;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.NamedRefusals;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.PushChannel;
 import dev.pharos.server.spi.Readiness;
@@ -141,6 +142,7 @@ final class PushChannelFixture implements AutoCloseable {
                         new StandaloneCluster(
                                 new NodeAddress("127.0.0.1", 8848), 9848, Optional::empty),
                         Readiness.ALWAYS,
+                        NamedRefusals.NONE,
                         registering,
                         catalog,
                         watching,

@@ -130,7 +130,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (server.draining().get()) {
             end();
         } else if (server.connections().size() > max) {
-            refuse(HttpResponse.text(503, new Fault.Busy("connections", max).message()));
+            refuse(server.executor().busy("connections", max));
         }
         channel.flush();
     }
@@ -499,10 +499,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             isBusy = false;
             if (state == State.ARRIVING && !arriving.add(length)) {
                 long max = server.limits().sizes().inboundMaxBytes();
-                refuse(
-                        HttpResponse.text(
-                                503,
-                                new Fault.Busy("the buffer for request bodies", max).message()));
+                refuse(server.executor().busy("the buffer for request bodies", max));
             }
             updateAutoRead();
         }

@@ -91,6 +91,12 @@ final class RequestExecutor {
         return failed(router.errorsFor(call.path()), call, new FaultException(fault));
     }
 
+    /** Returns the response for a full queue, before a request's path is known. */
+    HttpResponse busy(String queue, long limit) {
+        return HttpResponse.text(
+                503, router.refusals().name(new Fault.Busy(queue, limit)).message());
+    }
+
     /** A password takes long to compare, so the call may go on on another thread. */
     private void authenticate(Found.Served served, HttpCall call, Reply reply) {
         CompletableFuture<String> user;
@@ -222,7 +228,8 @@ final class RequestExecutor {
     }
 
     private HttpResponse failed(ErrorResponder errors, HttpCall call, Throwable failure) {
-        HttpResponse response = responseOrDefault(call, () -> errors.response(call, failure));
+        Throwable named = router.refusals().nameIn(failure);
+        HttpResponse response = responseOrDefault(call, () -> errors.response(call, named));
         if (response.status() >= DEFECT && !(failure instanceof FaultException)) {
             logFailure(call, failure);
         }

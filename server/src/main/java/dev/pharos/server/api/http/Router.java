@@ -1,5 +1,6 @@
 package dev.pharos.server.api.http;
 
+import dev.pharos.server.spi.NamedRefusals;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -90,11 +91,11 @@ public final class Router {
     /** Routes whose path ends in two stars, by what stands before it. */
     private final Map<String, PathRoutes> prefixes = new LinkedHashMap<>();
 
-    private Router(List<Section> sections, ErrorResponder elsewhere) {
-        List<Section> sorted = new ArrayList<>(sections);
-        sorted.sort(Comparator.comparingInt((Section s) -> s.prefix().length()).reversed());
-        sorted.add(new Section("", List.of(), elsewhere));
-        this.sections = List.copyOf(sorted);
+    private final NamedRefusals refusals;
+
+    private Router(List<Section> sections, NamedRefusals refusals) {
+        this.sections = List.copyOf(sections);
+        this.refusals = refusals;
         for (Section section : this.sections) {
             section.routes().forEach(route -> add(section, route));
         }
@@ -107,7 +108,19 @@ public final class Router {
      * @throws IllegalArgumentException when two routes have the same method and path
      */
     public static Router of(List<Section> sections, ErrorResponder elsewhere) {
-        return new Router(sections, elsewhere);
+        List<Section> sorted = new ArrayList<>(sections);
+        sorted.sort(Comparator.comparingInt((Section s) -> s.prefix().length()).reversed());
+        sorted.add(new Section("", List.of(), elsewhere));
+        return new Router(sorted, NamedRefusals.NONE);
+    }
+
+    /** Returns a router with the same routes, whose refusals name a node. */
+    public Router with(NamedRefusals named) {
+        return new Router(sections, named);
+    }
+
+    NamedRefusals refusals() {
+        return refusals;
     }
 
     /** Returns all routes: sections with longer prefixes first, each in the order of its table. */

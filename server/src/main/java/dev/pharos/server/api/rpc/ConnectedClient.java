@@ -18,6 +18,7 @@ import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.ChangeEvent;
 import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.NamedRefusals;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.PushChannel;
 import dev.pharos.server.spi.ServiceList;
@@ -53,6 +54,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     private final InstanceService instances;
     private final RpcDispatcher.Pushes pushes;
     private final ListEncoder encoder;
+    private final NamedRefusals refusals;
     private final Map<ConfigKey, ListenedConfig> listenedConfigs = new ConcurrentHashMap<>();
 
     /**
@@ -80,11 +82,18 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
             GrpcConnection connection,
             InstanceService instances,
             RpcDispatcher.Pushes pushes,
-            ListEncoder encoder) {
+            ListEncoder encoder,
+            NamedRefusals refusals) {
         this.connection = connection;
         this.instances = instances;
         this.pushes = pushes;
         this.encoder = encoder;
+        this.refusals = refusals;
+    }
+
+    /** Returns the text of a refusal for this client. */
+    String message(Fault fault) {
+        return refusals.name(fault).message();
     }
 
     ClientId id() {

@@ -234,7 +234,8 @@ public final class Redirects implements AutoCloseable {
         }
         if (!redirect.get().isSent()) {
             return CompletableFuture.failedStage(
-                    new RequestRefusedException(RECONNECT, staleReason.orElseThrow().message()));
+                    new RequestRefusedException(
+                            RECONNECT, call.client().message(staleReason.orElseThrow())));
         }
         CompletableFuture<Payload> late = new CompletableFuture<>();
         runtime.after(

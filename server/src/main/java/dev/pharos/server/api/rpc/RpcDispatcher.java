@@ -19,6 +19,7 @@ import dev.pharos.server.service.naming.PatternSubscriptionService;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.service.naming.SubscriptionService;
 import dev.pharos.server.spi.ClusterView;
+import dev.pharos.server.spi.NamedRefusals;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Readiness;
 import dev.pharos.server.spi.Subscriber;
@@ -74,6 +75,7 @@ public final class RpcDispatcher implements PayloadHandler {
      *
      * @param view the nodes to which clients can be redirected
      * @param readiness tells when all clients are to be redirected
+     * @param refusals names this node in them
      * @param pushes counts pushes
      * @param authenticator recognizes the user of each request
      */
@@ -81,6 +83,7 @@ public final class RpcDispatcher implements PayloadHandler {
             NodeRuntime runtime,
             ClusterView view,
             Readiness readiness,
+            NamedRefusals refusals,
             InstanceService instances,
             ServiceCatalogService catalog,
             SubscriptionService subscriptions,
@@ -194,7 +197,11 @@ public final class RpcDispatcher implements PayloadHandler {
     public void connected(GrpcConnection connection) {
         ConnectedClient client =
                 new ConnectedClient(
-                        connection, services.instances(), services.pushes(), listEncoder);
+                        connection,
+                        services.instances(),
+                        services.pushes(),
+                        listEncoder,
+                        services.refusals());
         clients.put(connection, client);
         redirects.connected(client);
         if (NAMING.equals(connection.labels().getOrDefault("module", NAMING))) {

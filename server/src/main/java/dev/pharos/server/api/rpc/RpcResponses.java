@@ -153,7 +153,7 @@ final class RpcResponses {
         Fault fault =
                 StageFailures.fault(failure)
                         .orElseThrow(() -> new CompletionException(StageFailures.cause(failure)));
-        return refused(call, code(fault), fault.message(), _ -> {});
+        return refused(call, code(fault), call.client().message(fault), _ -> {});
     }
 
     private static void head(JsonWriter json, RpcCall call, int resultCode, int errorCode) {

@@ -13,6 +13,7 @@ import dev.pharos.server.cluster.raft.SegmentLogStorage;
 import dev.pharos.server.cluster.raft.storage.HistoryFiles;
 import dev.pharos.server.cluster.raft.storage.SegmentLogSettings;
 import dev.pharos.server.metrics.LogMeter;
+import dev.pharos.server.spi.NamedRefusals;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.StateMachines;
 import java.io.IOException;

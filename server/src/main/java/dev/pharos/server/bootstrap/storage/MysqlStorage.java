@@ -12,6 +12,7 @@ import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NacosAccounts;
+import dev.pharos.server.spi.NamedRefusals;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.ConfigStateMachine;

@@ -1,28 +1,27 @@
-package dev.pharos.server.bootstrap.storage;
+package dev.pharos.server.spi;
 
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.server.spi.CatchUpStatus;
-import dev.pharos.server.spi.CommandLog;
-import dev.pharos.server.spi.NodeAddress;
-import dev.pharos.server.spi.StageFailures;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Puts the name of a cluster's node into the refusals of its logs and its database, as callers may
- * reach the node through a proxy.
+ * Puts the name of a cluster's node into its refusals, as callers may reach the node through a
+ * proxy. The APIs do so for each answer; logs and database also for health and the other nodes.
  *
  * @param node absent if the node runs alone
  */
-record NamedRefusals(Optional<NodeAddress> node) {
+public record NamedRefusals(Optional<NodeAddress> node) {
+    /** Leaves refusals as they are. */
+    public static final NamedRefusals NONE = new NamedRefusals(Optional.empty());
+
     private static final String PREFIX = "node ";
 
     /** Some refusals of the replicated log name their node already, which may be another one. */
-    Fault name(Fault fault) {
+    public Fault name(Fault fault) {
         if (fault instanceof Fault.Unavailable(String cause, String remedy)) {
             return new Fault.Unavailable(name(cause), remedy);
         }
@@ -31,17 +30,25 @@ record NamedRefusals(Optional<NodeAddress> node) {
                 : fault;
     }
 
+    /** Returns a failure with its fault named, if it has one. */
+    public Throwable nameIn(Throwable failure) {
+        return StageFailures.fault(failure)
+                .filter(fault -> !name(fault).equals(fault))
+                .<Throwable>map(fault -> new FaultException(name(fault)))
+                .orElse(failure);
+    }
+
     private String name(String text) {
         return node.isEmpty() || text.startsWith(PREFIX) ? text : PREFIX + node.get() + ": " + text;
     }
 
-    CatchUpStatus of(CatchUpStatus status) {
+    public CatchUpStatus of(CatchUpStatus status) {
         return CatchUpStatus.of(
                 () -> status.staleReason().map(this::name),
                 () -> status.incompleteReason().map(this::name));
     }
 
-    CommandLog of(CommandLog log) {
+    public CommandLog of(CommandLog log) {
         if (node.isEmpty()) {
             return log;
         }
@@ -65,10 +72,6 @@ record NamedRefusals(Optional<NodeAddress> node) {
 
     private <T> CompletionStage<T> named(CompletionStage<T> stage) {
         return stage.exceptionallyCompose(
-                failure ->
-                        CompletableFuture.failedStage(
-                                StageFailures.fault(failure)
-                                        .<Throwable>map(fault -> new FaultException(name(fault)))
-                                        .orElse(failure)));
+                failure -> CompletableFuture.failedStage(nameIn(failure)));
     }
 }

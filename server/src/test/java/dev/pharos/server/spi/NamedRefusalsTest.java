@@ -1,9 +1,8 @@
-package dev.pharos.server.bootstrap.storage;
+package dev.pharos.server.spi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.Fault;
-import dev.pharos.server.spi.NodeAddress;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
