@@ -16,7 +16,6 @@ import dev.pharos.server.spi.Phrase;
 import dev.pharos.server.spi.SeedNode;
 import dev.pharos.server.storage.mysql.MysqlSettings;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,10 +31,28 @@ public final class StartCheck {
      */
     public record Checked(LoadedSettings loaded, Optional<SeedList> seedList) {}
 
-    private static final Phrase MOVES =
+    /** Check that fails with the reason why a node would not start. */
+    interface Step {
+        void run() throws IOException, SettingException;
+    }
+
+    private static final Phrase HTTP_KEY = Phrase.of("{key}{lists}");
+    private static final Phrase GRPC_KEY =
             new Phrase(
-                    "{key} (now {port}), which the gRPC port follows",
-                    "{key}（当前为 {port}，gRPC 端口随之变化）");
+                    "{key} (now {port}), which the gRPC port follows{lists}",
+                    "{key}（当前为 {port}，gRPC 端口随之变化）{lists}");
+    private static final Phrase IN_LISTS =
+            new Phrase(
+                    ", and change this node's entry to it in the list on all nodes",
+                    "，并在所有节点的列表中相应修改本节点的条目");
+    private static final Phrase PEER_KEY =
+            new Phrase(
+                    "the entry {address}?raft_port=PORT for this node, in the list on all nodes",
+                    "在所有节点的列表中将本节点写为 {address}?raft_port=端口");
+    private static final Phrase PEER_KEY_OF_NAME =
+            new Phrase(
+                    "?raft_port=PORT after the name in the list on all nodes, and restart them",
+                    "在所有节点的列表中的域名后加上 ?raft_port=端口，并重启它们");
 
     private StartCheck() {}
 
@@ -48,9 +65,21 @@ public final class StartCheck {
      * @throws SettingException when the node would not start because of a setting
      */
     public static Checked run(List<String> flags, Path home) throws IOException, SettingException {
+        LoadedSettings loaded = load(flags, home);
+        Settings settings = loaded.settings();
+        require(settings);
+        return new Checked(
+                loaded,
+                settings.of(SettingKeys.STANDALONE)
+                        ? Optional.empty()
+                        : Optional.of(ClusterRuntime.readSeedList(plan(settings))));
+    }
+
+    /** Returns the settings of a start with these flags, unchecked. */
+    static LoadedSettings load(List<String> flags, Path home) throws IOException, SettingException {
         List<String> words = Stream.concat(Stream.of("start"), flags.stream()).toList();
         return switch (Arguments.parse(words)) {
-            case Arguments.Start start -> run(start, home);
+            case Arguments.Start start -> new SettingsLoader(start, home).read();
             case Arguments.Wrong wrong -> throw new SettingException(wrong.line());
             case Arguments.Help _, Arguments.Version _ ->
                     throw new IllegalArgumentException(words.toString());
@@ -72,43 +101,40 @@ public final class StartCheck {
                                                 + " spring.sql.init.platform=mysql)"));
     }
 
-    private static Checked run(Arguments.Start start, Path home)
-            throws IOException, SettingException {
-        LoadedSettings loaded = new SettingsLoader(start, home).read();
-        Settings settings = loaded.settings();
-        require(settings);
-        return new Checked(
-                loaded,
-                settings.of(SettingKeys.STANDALONE)
-                        ? Optional.empty()
-                        : Optional.of(ClusterRuntime.readSeedList(plan(settings))));
+    /** Returns a finding for each port of a node that another process has. */
+    static List<Finding> takenPorts(Settings settings) throws IOException, SettingException {
+        return Stream.concat(takenClientPorts(settings).stream(), takenPeerPort(settings).stream())
+                .toList();
     }
 
-    /** Returns a finding for each port of a node that another process has. */
-    public static List<Finding> takenPorts(Settings settings) throws IOException, SettingException {
+    static List<Finding> takenClientPorts(Settings settings) throws SettingException {
         ListenPorts ports = ListenPorts.of(settings);
+        Phrase lists = settings.of(SettingKeys.STANDALONE) ? Phrase.EMPTY : IN_LISTS;
         List<Finding> all = new ArrayList<>();
-        ListenPorts.taken(ports.httpSocket(), SettingKeys.PORT).ifPresent(all::add);
-        ListenPorts.taken(ports.grpcSocket(), MOVES.with(SettingKeys.PORT, ports.http()))
+        ListenPorts.taken(ports.httpSocket(), HTTP_KEY.with(SettingKeys.PORT, lists))
                 .ifPresent(all::add);
-        if (!settings.of(SettingKeys.STANDALONE)) {
-            MembershipPlan plan = plan(settings);
-            InetSocketAddress peers =
-                    PeerBinding.of(
-                                    plan,
-                                    ClusterRuntime.readSeedList(plan).seeds(),
-                                    plan.announced())
-                            .bind();
-            ListenPorts.taken(peers, SettingKeys.PEER_PORT_OFFSET).ifPresent(all::add);
-        }
+        ListenPorts.taken(ports.grpcSocket(), GRPC_KEY.with(SettingKeys.PORT, ports.http(), lists))
+                .ifPresent(all::add);
         return all;
+    }
+
+    /** The offset is no remedy for one node, as it must be the same on all. */
+    static Optional<Finding> takenPeerPort(Settings settings) throws IOException, SettingException {
+        if (settings.of(SettingKeys.STANDALONE)) {
+            return Optional.empty();
+        }
+        MembershipPlan plan = plan(settings);
+        SeedList list = ClusterRuntime.readSeedList(plan);
+        PeerBinding binding = PeerBinding.of(plan, list.seeds(), plan.announced());
+        return ListenPorts.taken(
+                binding.bind(),
+                list.dnsName().isPresent() ? PEER_KEY_OF_NAME : PEER_KEY.with(binding.address()));
     }
 
     /**
      * Returns the mistakes in a list that show without asking its nodes. Blocks for name lookups.
      */
-    public static List<Finding> listMistakes(Settings settings, SeedList list)
-            throws SettingException {
+    static List<Finding> listMistakes(Settings settings, SeedList list) throws SettingException {
         List<Finding> all = new ArrayList<>();
         List<SeedNode> seeds = list.seeds().seeds();
         seeds.stream()
@@ -127,13 +153,21 @@ public final class StartCheck {
 
     /** Checks ports and memory. Runs before a start changes any file. */
     static void require(Settings settings) throws IOException, SettingException {
-        ListenPorts.of(settings);
+        for (Step step : requirements(settings)) {
+            step.run();
+        }
+    }
+
+    /** Returns the checks of {@link #require}, which do not depend on each other. */
+    static List<Step> requirements(Settings settings) {
         ProcessMemory memory = ProcessMemory.ofThisProcess();
-        memory.require();
         ComponentSettings components = new ComponentSettings(settings);
-        components.requireRoom(memory.heapMax());
-        components.auth().require();
-        new TlsPorts(settings).require();
+        return List.of(
+                () -> ListenPorts.of(settings),
+                memory::require,
+                () -> components.requireRoom(memory.heapMax()),
+                () -> components.auth().require(),
+                () -> new TlsPorts(settings).require());
     }
 
     /** Returns the cluster configuration from the settings. */

@@ -9,6 +9,7 @@ import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.StoreChoice;
 import dev.pharos.server.spi.ConfigHistoryStore;
+import dev.pharos.server.spi.FindingException;
 import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NodeRuntime;
@@ -54,6 +55,11 @@ record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings findings) {
         return loaded;
     }
 
+    /** Returns a finding if the settings name a store that cannot be used. Changes nothing. */
+    static Optional<Findings.Finding> check(LoadedSettings loaded, Path folder) {
+        return unusable(loaded, folder).map(StoreGuard::finding);
+    }
+
     /** Returns parts that start beside an unusable store only if the folder has configurations. */
     NodeComponents guard(NodeComponents components) {
         return unusable()
@@ -71,10 +77,14 @@ record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings findings) {
 
     /** A database that the settings no longer name is as unusable as a misspelt one. */
     private Optional<StoreChoice.Unusable> unusable() {
+        return unusable(loaded, folder.path());
+    }
+
+    private static Optional<StoreChoice.Unusable> unusable(LoadedSettings loaded, Path folder) {
         return switch (loaded.store()) {
             case StoreChoice.Unusable unusable -> Optional.of(unusable);
             case StoreChoice.DataFolder(boolean isAsked)
-                    when !isAsked && Files.exists(folder.configCopy()) ->
+                    when !isAsked && Files.exists(DataFolder.configCopy(folder)) ->
                     Optional.of(
                             new StoreChoice.Unusable(
                                     "db.url.0",
@@ -94,10 +104,11 @@ record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings findings) {
     }
 
     private static IOException refusal(StoreChoice.Unusable unusable) {
-        return new IOException(
-                unusable.message()
-                        + "; without its store this node would tell clients that their"
-                        + " configurations are gone");
+        return new FindingException(finding(unusable));
+    }
+
+    private static Findings.Finding finding(StoreChoice.Unusable unusable) {
+        return FindingKind.STORE_REFUSED.at(unusable.setting(), unusable.message());
     }
 
     private record Guarded(

@@ -6,16 +6,10 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.FindingJson;
-import dev.pharos.server.bootstrap.DiskCheck;
-import dev.pharos.server.bootstrap.OpenFileLimit;
-import dev.pharos.server.bootstrap.StartCheck;
 import dev.pharos.server.bootstrap.folder.DataFolder;
 import dev.pharos.server.cli.client.GrpcProbe;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.logging.LogText;
-import dev.pharos.server.settings.SettingException;
-import dev.pharos.server.settings.Settings;
-import dev.pharos.server.spi.FindingException;
 import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings.Finding;
 import dev.pharos.server.spi.Phrase;
@@ -52,8 +46,9 @@ final class DoctorCli implements Callable<Integer> {
     private static final Phrase NONE = new Phrase("no findings", "未发现问题");
     private static final Phrase DOWN =
             new Phrase(
-                    "no node runs on {folder}; checked what its start needs",
-                    "{folder} 上没有节点在运行；已检查启动所需的条件");
+                    "no node runs on {folder}; checked what its start needs, except the content"
+                            + " of its Raft log and snapshots, the database and the other nodes",
+                    "{folder} 上没有节点在运行；已检查启动所需的条件，但未检查 Raft 日志和快照的内容、数据库及其他节点");
     private static final Phrase SINCE = new Phrase("  since:  ", "  始于：");
     private static final Phrase CAUSE = new Phrase("  cause:  ", "  原因：");
     private static final Phrase REMEDY = new Phrase("  remedy: ", "  处理：");
@@ -139,28 +134,10 @@ final class DoctorCli implements Callable<Integer> {
             if (!format.json()) {
                 format.out().println(text(DOWN.with(folder)));
             }
-            return Stream.concat(unusable.stream(), ofStart(folder).stream())
+            return Stream.concat(unusable.stream(), start.findings().stream())
                     .map(DoctorCli::json)
                     .toList();
         }
-    }
-
-    /** Returns what would refuse or hamper a start. */
-    private List<Finding> ofStart(Path folder) {
-        List<Finding> all = new ArrayList<>();
-        try {
-            StartCheck.Checked checked = start.checkInLikelyMode();
-            Settings settings = checked.loaded().settings();
-            all.addAll(StartCheck.takenPorts(settings));
-            if (checked.seedList().isPresent()) {
-                all.addAll(StartCheck.listMistakes(settings, checked.seedList().get()));
-            }
-        } catch (IOException | SettingException e) {
-            all.add(FindingException.findingOf(e, FindingKind.SETTINGS_UNUSABLE, "settings"));
-        }
-        DiskCheck.space(folder).ifPresent(all::add);
-        OpenFileLimit.ofThisProcess().finding().ifPresent(all::add);
-        return all;
     }
 
     /** Findings take some seconds to appear, so a node that refuses writes may have none yet. */

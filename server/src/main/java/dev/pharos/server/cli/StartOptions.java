@@ -1,9 +1,11 @@
 package dev.pharos.server.cli;
 
 import dev.pharos.server.bootstrap.StartCheck;
+import dev.pharos.server.bootstrap.StartFindings;
 import dev.pharos.server.bootstrap.folder.DataFolder;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.spi.Findings.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,19 +66,26 @@ final class StartOptions {
     }
 
     /**
-     * Like {@link #check}. Settings that do not fit a cluster count as those of a standalone node,
-     * unless the mode is given, or the data folder has been in a cluster.
+     * Returns what would refuse or hamper a start. Settings that do not fit a cluster count as
+     * those of a standalone node, unless the mode is given, or the data folder has been in a
+     * cluster.
      */
-    StartCheck.Checked checkInLikelyMode() throws IOException, SettingException {
-        try {
-            return check();
-        } catch (SettingException e) {
-            if (mode.isPresent() || Files.exists(dataOfStart().resolve(DataFolder.CLUSTER_STATE))) {
-                throw e;
-            }
-            List<String> flags = flags();
+    List<Finding> findings() {
+        List<String> flags = flags();
+        if (mode.isEmpty()
+                && !Files.exists(dataOfStart().resolve(DataFolder.CLUSTER_STATE))
+                && hasUnfitSetting()) {
             flags.addAll(List.of("-m", "standalone"));
-            return StartCheck.run(flags, home);
+        }
+        return StartFindings.of(flags, home, dataOfStart());
+    }
+
+    private boolean hasUnfitSetting() {
+        try {
+            var _ = check();
+            return false;
+        } catch (IOException | SettingException e) {
+            return e instanceof SettingException;
         }
     }
 

@@ -383,6 +383,14 @@ public enum FindingKind {
             "设置中指定的存储无法使用（{reason}）；本节点提供数据目录中的配置",
             "correct the settings: a node with an empty data folder does not start with them",
             "请修正设置：数据目录为空的节点无法用这些设置启动"),
+    STORE_REFUSED(
+            "store-not-used",
+            "{reason}; without its store this node would tell clients that their configurations"
+                    + " are gone",
+            "设置中指定的存储无法使用（{reason}）；没有存储，本节点会告诉客户端其配置已不存在",
+            "correct the settings: with them a node starts only if its data folder has"
+                    + " configurations of its own",
+            "请修正设置：只有数据目录中有自己的配置时，节点才能用这些设置启动"),
     DATABASE_REPLACED(
             "database-replaced",
             "the database is not followed: it was made anew or is another one, as its table"
@@ -467,6 +475,18 @@ public enum FindingKind {
             "make it a folder that this user can write to; or select another with --data, or"
                     + " with --home of startup.sh",
             "请让当前用户可以写入该目录；或通过 --data（或 startup.sh 的 --home）选择其他目录"),
+    RESTORE_UNFINISHED(
+            "restore-unfinished",
+            "a restore into {place} did not finish",
+            "向 {place} 的恢复没有完成",
+            "repeat it, with --force",
+            "请加上 --force 重新恢复"),
+    FOLDER_DAMAGED(
+            "folder-damaged",
+            "{reason}",
+            "数据目录已损坏：{reason}",
+            "put the data folder back from a backup, or empty it",
+            "请从备份恢复数据目录，或将其清空"),
     DISK_NEARLY_FULL(
             "disk-nearly-full",
             "the disk of {place} has less than {size} MB left; durable writes are refused"

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +89,48 @@ final class DoctorCliTest {
         assertThat(withList("127.0.0.1:1,127.0.0.1:2,127.0.0.1:3").text())
                 .contains("node-not-listed");
         assertThat(withList(own + ",127.0.0.1:x").text()).contains("list-unusable", "127.0.0.1:x");
+    }
+
+    @Test
+    void findsADataFolderThatAStartRefuses() throws IOException {
+        Path data = folder.resolve("data");
+        try (DataFolder open = DataFolder.open(data)) {
+            var _ = open.nodeId(new Random(1));
+        }
+        assertThat(ofStart().status()).isZero();
+
+        Path restoring = Files.createDirectory(data.resolve(DataFolder.RESTORING));
+        assertThat(ofStart().text()).contains("restore-unfinished");
+        Files.delete(restoring);
+        Path copy = Files.createFile(DataFolder.configCopy(data));
+        assertThat(ofStart().text()).contains("store-not-used (db.url.0)");
+        Files.delete(copy);
+        Files.writeString(data.resolve(DataFolder.CLUSTER_STATE), "torn");
+        assertThat(ofStart().text()).contains("folder-damaged");
+        Files.writeString(data.resolve("node-id"), "torn");
+        assertThat(ofStart().text()).contains("folder-damaged", "contains no node id");
+        Files.delete(DataFolder.log(data));
+        assertThat(ofStart().text()).contains("folder-damaged", "raft is missing");
+    }
+
+    @Test
+    void goesOnAfterAnError() throws IOException {
+        Files.createDirectories(folder.resolve("data").resolve(DataFolder.RESTORING));
+        try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            assertThat(withList("127.0.0.1:x").text())
+                    .contains("restore-unfinished", "port-taken", "change this node's entry")
+                    .containsOnlyOnce("list-unusable");
+        }
+    }
+
+    @Test
+    void movesThePortForNodesByTheEntryOfThisNode() throws IOException {
+        int peerPort = ReservedPorts.one();
+        String entry = "127.0.0.1:" + port + "?raft_port=";
+        try (ServerSocket _ = new ServerSocket(peerPort, 1, InetAddress.getLoopbackAddress())) {
+            assertThat(withList(entry + peerPort).text()).contains("port-taken", entry + "PORT");
+            assertThat(withList(entry + ReservedPorts.one()).status()).isZero();
+        }
     }
 
     @Test

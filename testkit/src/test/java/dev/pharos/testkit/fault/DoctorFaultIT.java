@@ -155,6 +155,11 @@ final class DoctorFaultIT {
             }
 
             cluster.nodes().forEach(NodeProcess::kill);
+            Folders.emptied(last.folder().resolve("data/raft"));
+            assertThat(
+                            CliProcess.types("doctor", "--language=en", "-m", "cluster", data(last))
+                                    .text())
+                    .contains("folder-damaged", "its log is gone");
             others.forEach(DoctorFaultIT::restartEmpty);
             NodeProcess founder = others.getFirst();
             awaitFinding(founder, "--without " + last.address() + "`");

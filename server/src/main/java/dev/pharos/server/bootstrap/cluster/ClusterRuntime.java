@@ -18,7 +18,6 @@ import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.cluster.transport.PeerSettings;
 import dev.pharos.server.metrics.PeerMeter;
-import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.FindingKind;
@@ -87,7 +86,7 @@ public final class ClusterRuntime implements AutoCloseable {
         PeerSettings settings =
                 new PeerSettings(
                         binding.bind(),
-                        SettingKeys.PEER_PORT_OFFSET.name(),
+                        "?raft_port= in the list of nodes",
                         secret,
                         PING_INTERVAL,
                         PEER_TIMEOUT,
@@ -212,6 +211,24 @@ public final class ClusterRuntime implements AutoCloseable {
                             + " (expected: the mode cluster, or another data folder; if those nodes"
                             + " are lost for good, pharos backup reads this folder, and pharos"
                             + " restore creates a standalone node from the backup)");
+        }
+    }
+
+    /**
+     * Refuses the data folder of a member without its log, as {@link #join} does. Changes nothing.
+     *
+     * @throws IOException also when the file is damaged
+     */
+    public static void requireLog(Path stateFile, boolean hasData) throws IOException {
+        ClusterStateFile.Content content = ClusterStateFile.open(stateFile).content();
+        boolean wasMember =
+                content.stage() == ClusterStateFile.Stage.MEMBER
+                        || content.stage() == ClusterStateFile.Stage.REMOVED;
+        if (wasMember && !hasData) {
+            throw new IOException(
+                    "this node was a member of the cluster "
+                            + content.cluster().orElseThrow()
+                            + ", but its log is gone from the data folder");
         }
     }
 

@@ -49,8 +49,6 @@ public final class DataFolder implements AutoCloseable {
     private static final int ATTEMPTS_MAX = 10;
     private static final long RETRY_NANOS = 20_000_000;
     private static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
-    private static final String REMEDY =
-            " (remedy: put the data folder back from a backup, or empty it)";
 
     private final Path path;
     private final FileChannel lock;
@@ -141,6 +139,11 @@ public final class DataFolder implements AutoCloseable {
 
     /** Returns the folder of the replicated log and its snapshots. */
     public Path log() {
+        return log(path);
+    }
+
+    /** Like {@link #log()}, for a folder that is not open. */
+    public static Path log(Path path) {
         return path.resolve("raft");
     }
 
@@ -151,6 +154,11 @@ public final class DataFolder implements AutoCloseable {
 
     /** Returns the file with a copy of the configurations that a database has. */
     public Path configCopy() {
+        return configCopy(path);
+    }
+
+    /** Like {@link #configCopy()}, for a folder that is not open. */
+    public static Path configCopy(Path path) {
         return path.resolve("configurations");
     }
 
@@ -171,19 +179,9 @@ public final class DataFolder implements AutoCloseable {
      * @throws IOException when the id or the log that belongs to it is missing
      */
     public String nodeId(RandomGenerator random) throws IOException {
-        if (Files.exists(path.resolve(RESTORING))) {
-            throw new IOException(
-                    "a restore into " + path + " did not finish (remedy: repeat it, with --force)");
-        }
-        Path file = path.resolve(NODE_ID);
-        if (Files.exists(file)) {
-            if (!Files.isDirectory(log())) {
-                throw new IOException(log() + " is missing beside " + file + REMEDY);
-            }
-            return read(file);
-        }
-        if (FileUtils.hasFiles(log())) {
-            throw new IOException(file + " is missing beside " + log() + REMEDY);
+        Optional<String> stored = storedNodeId(path);
+        if (stored.isPresent()) {
+            return stored.get();
         }
         String id = newId(random);
         Files.createDirectories(
@@ -191,6 +189,36 @@ public final class DataFolder implements AutoCloseable {
         FileUtils.sync(path);
         setNodeId(id);
         return id;
+    }
+
+    /**
+     * Returns the id in a folder; empty before its first start. Changes nothing.
+     *
+     * @throws IOException as {@link #nodeId} does
+     */
+    public static Optional<String> storedNodeId(Path path) throws IOException {
+        if (Files.exists(path.resolve(RESTORING))) {
+            throw new FindingException(FindingKind.RESTORE_UNFINISHED.at(path));
+        }
+        Path file = path.resolve(NODE_ID);
+        if (!Files.exists(file)) {
+            if (FileUtils.hasFiles(log(path))) {
+                throw damaged(path, file + " is missing beside " + log(path));
+            }
+            return Optional.empty();
+        }
+        if (!Files.isDirectory(log(path))) {
+            throw damaged(path, log(path) + " is missing beside " + file);
+        }
+        String id = new String(Files.readAllBytes(file), UTF_8).strip();
+        if (!ID.matcher(id).matches()) {
+            throw damaged(path, file + " contains no node id (expected: 16 hex digits)");
+        }
+        return Optional.of(id);
+    }
+
+    private static IOException damaged(Path path, String reason) {
+        return new FindingException(FindingKind.FOLDER_DAMAGED.at(path, reason));
     }
 
     /**
@@ -220,14 +248,6 @@ public final class DataFolder implements AutoCloseable {
     /** Returns the file with that certificate; empty if the node has not needed it. */
     public static Optional<Path> operatorCertificate(Path path) {
         return Optional.of(path.resolve(OPERATOR_CERTIFICATE)).filter(Files::isReadable);
-    }
-
-    private static String read(Path file) throws IOException {
-        String id = new String(Files.readAllBytes(file), UTF_8).strip();
-        if (!ID.matcher(id).matches()) {
-            throw new IOException(file + " contains no node id (expected: 16 hex digits)" + REMEDY);
-        }
-        return id;
     }
 
     public static String newId(RandomGenerator random) {

@@ -95,8 +95,9 @@ final class DataFolderTest {
             assertThatThrownBy(() -> folder.nodeId(new Random(2)))
                     .hasMessage(
                             file
-                                    + " contains no node id (expected: 16 hex digits) (remedy:"
-                                    + " put the data folder back from a backup, or empty it)");
+                                    + " contains no node id (expected: 16 hex digits)"
+                                    + " (folder-damaged; remedy: put the data folder back from a"
+                                    + " backup, or empty it)");
         }
     }
 

@@ -1,0 +1,114 @@
+package dev.pharos.server.bootstrap;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
+import dev.pharos.server.bootstrap.folder.DataFolder;
+import dev.pharos.server.bootstrap.storage.MysqlStorage;
+import dev.pharos.server.cluster.ClusterStateFile;
+import dev.pharos.server.settings.LoadedSettings;
+import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
+import dev.pharos.server.settings.StoreChoice;
+import dev.pharos.server.spi.FindingException;
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.Findings.Finding;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds what would refuse or hamper the start of a node that is down. Unlike a start, it goes on
+ * after an error, and changes nothing.
+ *
+ * <p>Limit: reads neither the Raft log nor snapshots, and asks neither database nor other nodes.
+ */
+public final class StartFindings {
+    private final Path folder;
+
+    /** A set, as several checks fail for one wrong setting. */
+    private final Set<Finding> all = new LinkedHashSet<>();
+
+    private Optional<String> nodeId = Optional.empty();
+
+    private StartFindings(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Returns the findings of a start as {@link StartCheck#run} takes it, on a data folder. */
+    public static List<Finding> of(List<String> flags, Path home, Path folder) {
+        StartFindings check = new StartFindings(folder);
+        check.ofFolder(() -> check.nodeId = DataFolder.storedNodeId(folder));
+        check.ofSettings(() -> check.checkSettings(StartCheck.load(flags, home)));
+        DiskCheck.space(folder).ifPresent(check.all::add);
+        OpenFileLimit.ofThisProcess().finding().ifPresent(check.all::add);
+        return List.copyOf(check.all);
+    }
+
+    private void checkSettings(LoadedSettings loaded) {
+        Settings settings = loaded.settings();
+        StartCheck.requirements(settings).forEach(this::ofSettings);
+        ofSettings(() -> all.addAll(StartCheck.takenClientPorts(settings)));
+        if (!settings.of(SettingKeys.STANDALONE)) {
+            ofSettings(() -> checkList(settings));
+        }
+        StoreGuard.check(loaded, folder).ifPresent(all::add);
+        if (loaded.store() instanceof StoreChoice.Chosen) {
+            ofSettings(() -> MysqlStorage.settings(loaded));
+        }
+        nodeId.ifPresent(id -> ofFolder(() -> checkMembership(settings, id)));
+    }
+
+    private void checkList(Settings settings) throws IOException, SettingException {
+        StartCheck.takenPeerPort(settings).ifPresent(all::add);
+        all.addAll(
+                StartCheck.listMistakes(
+                        settings, ClusterRuntime.readSeedList(StartCheck.plan(settings))));
+    }
+
+    private void checkMembership(Settings settings, String id) throws IOException {
+        Path state = folder.resolve(DataFolder.CLUSTER_STATE);
+        if (settings.of(SettingKeys.STANDALONE)) {
+            var _ = ClusterStateFile.open(state); // so that damage is not blamed on the mode
+            ofSettings(() -> ClusterRuntime.requireStandalone(state, new NodeId(id)));
+        } else {
+            ClusterRuntime.requireLog(
+                    state,
+                    new ComponentSettings(settings)
+                            .raft(DataFolder.log(folder), id)
+                            .member()
+                            .hasData());
+        }
+    }
+
+    private void ofSettings(StartCheck.Step step) {
+        run(step, FindingKind.SETTINGS_UNUSABLE, "settings");
+    }
+
+    private void ofFolder(StartCheck.Step step) {
+        run(
+                () -> {
+                    try {
+                        step.run();
+                    } catch (AccessDeniedException e) { // no reason to empty the folder
+                        all.add(
+                                FindingKind.FOLDER_NOT_WRITABLE.at(
+                                        folder, e.getFile() + ": Permission denied"));
+                    }
+                },
+                FindingKind.FOLDER_DAMAGED,
+                folder);
+    }
+
+    private void run(StartCheck.Step step, FindingKind otherwise, Object place) {
+        try {
+            step.run();
+        } catch (IOException | SettingException e) {
+            all.add(FindingException.findingOf(e, otherwise, place));
+        }
+    }
+}
