@@ -21,8 +21,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -53,6 +56,23 @@ final class DoctorCli implements Callable<Integer> {
     private static final Phrase CAUSE = new Phrase("  cause:  ", "  原因：");
     private static final Phrase REMEDY = new Phrase("  remedy: ", "  处理：");
 
+    /** Codes of findings that say in other words than health why writes are refused. */
+    private static final Set<String> REFUSING =
+            Stream.of(
+                            FindingKind.DISK_FULL,
+                            FindingKind.DISK_FAILED,
+                            FindingKind.LEADER_EXPECTED,
+                            FindingKind.NO_MAJORITY,
+                            FindingKind.MAJORITY_WIPED,
+                            FindingKind.NOT_FOUNDED,
+                            FindingKind.DATABASE_REPLACED,
+                            FindingKind.REMOVALS_HELD)
+                    .map(FindingKind::code)
+                    .collect(Collectors.toUnmodifiableSet());
+
+    /** What was found, and whether a node has answered. */
+    private record Report(boolean isRunning, List<JsonObject> findings) {}
+
     @Mixin private OutputFormat format = new OutputFormat();
     @Mixin private StartOptions start = new StartOptions();
     @Mixin private TlsOptions tls = new TlsOptions();
@@ -80,11 +100,13 @@ final class DoctorCli implements Callable<Integer> {
         if (language.filter(name -> !name.matches("en|zh")).isPresent()) {
             throw new IOException("--language " + language.get() + " (expected: en or zh)");
         }
-        List<JsonObject> findings =
-                server.isPresent() ? ofServer(server.get()) : ofFolder(start.dataOfStart());
+        Report report = server.isPresent() ? ofServer(server.get()) : ofFolder(start.dataOfStart());
+        List<JsonObject> findings = report.findings();
         if (format.json()) {
-            String all = new String(TargetNode.toJsonArray(findings), UTF_8);
-            format.out().println("{\"findings\":" + all + "}");
+            format.print(
+                    json ->
+                            json.flag("running", report.isRunning())
+                                    .raw("findings", TargetNode.toJsonArray(findings)));
         } else if (findings.isEmpty()) {
             format.out().println(text(NONE));
         } else {
@@ -93,7 +115,7 @@ final class DoctorCli implements Callable<Integer> {
         return findings.isEmpty() ? 0 : CliMain.NEGATIVE;
     }
 
-    private List<JsonObject> ofServer(String address) throws IOException {
+    private Report ofServer(String address) throws IOException {
         NodeClient node = new TargetNode(address, tls).client();
         URL url = URI.create(node.base()).toURL();
         int port = url.getPort() < 0 ? url.getDefaultPort() : url.getPort();
@@ -107,11 +129,12 @@ final class DoctorCli implements Callable<Integer> {
                             + "; see --grpc-offset)");
         }
         List<JsonObject> all = new ArrayList<>();
+        boolean isRunning = false;
         try {
             all.addAll(ask(node));
+            isRunning = true;
         } catch (IOException e) {
-            Phrase reason = GrpcProbe.describe(e.getCause() == null ? e : e.getCause());
-            all.add(json(FindingKind.HTTP_UNREACHABLE.at(url.getHost() + ":" + port, reason)));
+            all.add(json(unreachable(url.getHost() + ":" + port, e)));
         }
         GrpcProbe.problem(url.getHost(), grpcPort)
                 .ifPresent(
@@ -120,46 +143,75 @@ final class DoctorCli implements Callable<Integer> {
                                         json(
                                                 FindingKind.GRPC_UNREACHABLE.at(
                                                         url.getHost() + ":" + grpcPort, reason))));
-        return all;
+        return new Report(isRunning, all);
     }
 
-    private List<JsonObject> ofFolder(Path folder) throws IOException {
+    private static Finding unreachable(String place, IOException failure) {
+        IOException cause = failure.getCause() instanceof IOException inner ? inner : null;
+        if (cause == null || !NodeClient.isBroken(cause)) {
+            return FindingKind.HTTP_UNREACHABLE.at(
+                    place, GrpcProbe.describe(cause == null ? failure : cause));
+        }
+        // For TLS the client knows what is wrong; its other hints are for other commands.
+        return FindingKind.HTTP_BROKEN.at(
+                place, GrpcProbe.describe(cause instanceof SSLException ? failure : cause));
+    }
+
+    private Report ofFolder(Path folder) throws IOException {
         try {
-            return ask(new TargetNode(folder).client());
+            return new Report(true, ask(new TargetNode(folder).client()));
         } catch (IOException e) {
             Optional<Finding> unusable = DataFolder.check(folder);
             if (unusable.filter(one -> one.kind() == FindingKind.NODE_SILENT).isPresent()) {
-                return List.of(json(unusable.get()));
+                return new Report(false, List.of(json(unusable.get())));
             }
             if (!format.json()) {
                 format.out().println(text(DOWN.with(folder)));
             }
-            return Stream.concat(unusable.stream(), start.findings().stream())
-                    .map(DoctorCli::json)
-                    .toList();
+            return new Report(
+                    false,
+                    Stream.concat(unusable.stream(), start.findings().stream())
+                            .map(DoctorCli::json)
+                            .toList());
         }
     }
 
-    /** Findings take some seconds to appear, so a node that refuses writes may have none yet. */
     private static List<JsonObject> ask(NodeClient node) throws IOException {
         NodeClient.Response response = node.find("/actuator/health", Map.of());
         if (!response.isSuccess() || !response.body().startsWith("{\"status\"")) {
             throw new IOException(
                     "HTTP " + response.status() + " from " + node.base() + "/actuator/health");
         }
-        JsonObject health = Json.parse(response.body());
+        return ofHealth(Json.parse(response.body()), node.base());
+    }
+
+    /**
+     * Returns the findings in a node's health, and the cause of {@code DEGRADED} unless one of them
+     * explains it: findings take some seconds to appear, and not every cause has one.
+     */
+    static List<JsonObject> ofHealth(JsonObject health, String place) {
         List<JsonObject> findings = StatusCli.findings(health);
-        if (!findings.isEmpty()) {
+        Optional<JsonObject> degraded =
+                health.object("components")
+                        .flatMap(parts -> parts.object("durable"))
+                        .flatMap(part -> part.object("details"));
+        if (degraded.isEmpty()) {
             return findings;
         }
-        return health
-                .object("components")
-                .flatMap(parts -> parts.object("durable"))
-                .flatMap(part -> part.object("details"))
-                .flatMap(details -> details.text("cause"))
-                .map(cause -> json(FindingKind.WRITES_REFUSED.at(node.base(), cause)))
-                .stream()
-                .toList();
+        String cause = degraded.get().text("cause", "");
+        if (findings.stream().anyMatch(finding -> explains(finding, cause))) {
+            return findings;
+        }
+        FindingKind kind =
+                degraded.get().flag("onlyUnready", false)
+                        ? FindingKind.NODE_NOT_READY
+                        : FindingKind.WRITES_REFUSED;
+        return Stream.concat(Stream.of(json(kind.at(place, cause))), findings.stream()).toList();
+    }
+
+    private static boolean explains(JsonObject finding, String cause) {
+        return REFUSING.contains(finding.text("name", ""))
+                || finding.text("cause").filter(cause::contains).isPresent();
     }
 
     private static JsonObject json(Finding finding) {

@@ -293,6 +293,15 @@ public enum FindingKind {
             "check the address, start the node, or open this port in the firewalls and"
                     + " proxies on the way",
             "请检查地址、启动节点，或在途经的防火墙和代理上开放此端口"),
+    HTTP_BROKEN(
+            "http-unreachable",
+            "{place} accepts connections, but gives no answer over HTTP: {reason}",
+            "{place} 接受连接，但没有通过 HTTP 应答：{reason}",
+            "if the node uses TLS, put https:// before the address, with --cacert FILE, and"
+                    + " with --cert FILE and --key FILE if it requires a certificate; else check"
+                    + " that this is the HTTP port of a running node",
+            "如果节点使用 TLS，请在地址前加上 https:// 并提供 --cacert FILE，节点要求客户端证书时再提供 --cert FILE 和"
+                    + " --key FILE；否则请确认这是运行中节点的 HTTP 端口"),
     GRPC_UNREACHABLE(
             "grpc-unreachable",
             "no node answers over gRPC at {place}, which clients 2.x and 3.x need: {reason}",
@@ -518,6 +527,12 @@ public enum FindingKind {
             "本节点拒绝持久化写入：{reason}",
             "remove that cause; the log of the node has the details",
             "请排除上述原因；详情见节点的日志"),
+    NODE_NOT_READY(
+            "node-not-ready",
+            "this node sends its clients to other nodes: {reason}",
+            "本节点正在将客户端转到其他节点：{reason}",
+            "remove that cause; the node then is ready again by itself",
+            "请排除上述原因，之后节点会自动恢复就绪"),
     HEAP_TOO_SMALL(
             "too-little-memory",
             "too little memory: the maximum heap is {heap} MB",

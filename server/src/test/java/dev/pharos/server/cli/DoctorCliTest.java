@@ -2,8 +2,10 @@ package dev.pharos.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.node.NodeHealth;
 import dev.pharos.server.bootstrap.InMemoryStorage;
 import dev.pharos.server.bootstrap.LocalNode;
 import dev.pharos.server.bootstrap.NodeAssembly;
@@ -12,6 +14,8 @@ import dev.pharos.server.bootstrap.SystemRuntime;
 import dev.pharos.server.bootstrap.folder.DataFolder;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.Findings.Finding;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -21,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +48,7 @@ final class DoctorCliTest {
 
         assertThat(result.text()).contains("no node runs on ", "no findings");
         assertThat(result.status()).isZero();
+        assertThat(ofStart("--json").text()).isEqualTo("{\"running\":false,\"findings\":[]}\n");
         assertThat(folder).isEmptyDirectory();
     }
 
@@ -148,8 +154,46 @@ final class DoctorCliTest {
                     .contains("http-unreachable (127.0.0.1:" + port, "connection refused")
                     .doesNotContain("grpc-");
             assertThat(ofPorts(node.grpcPort(), node.httpPort()).text())
-                    .contains("http-unreachable", "grpc-unreachable");
+                    .contains("http-unreachable", "https://", "grpc-unreachable")
+                    .doesNotContain("start the node");
+            assertThat(
+                            run(List.of(
+                                            "--server=https://127.0.0.1:" + node.httpPort(),
+                                            "--grpc-offset=" + (node.grpcPort() - node.httpPort())))
+                                    .text())
+                    .contains("http-unreachable", "without TLS: http://");
+            assertThat(run(List.of("--server=127.0.0.1:" + node.httpPort(), "--json")).text())
+                    .startsWith("{\"running\":true,");
         }
+    }
+
+    @Test
+    void showsTheCauseOfDegradedUnlessAFindingExplainsIt() {
+        Optional<Fault> none = Optional.empty();
+        Optional<Fault> away = Optional.of(new Fault.Unavailable("the database is away", "wait"));
+        Finding other = FindingKind.PEER_PORT_OPEN.at("port 1");
+        Finding drain = FindingKind.NODE_DRAINING.at("a:1");
+        Optional<Fault> drained = Optional.of(new Fault.Unavailable(drain.cause(), drain.remedy()));
+
+        assertThat(ofHealth(away, none, other)).containsExactly("writes-refused", other.name());
+        assertThat(ofHealth(away, none, FindingKind.DISK_FULL.at("data")))
+                .containsExactly("disk-full");
+        assertThat(ofHealth(none, drained)).containsExactly("node-not-ready");
+        assertThat(ofHealth(none, drained, drain)).containsExactly("node-draining");
+    }
+
+    private static List<String> ofHealth(
+            Optional<Fault> refusal, Optional<Fault> unready, Finding... findings) {
+        byte[] health =
+                new NodeHealth(
+                                () -> refusal,
+                                Optional::empty,
+                                () -> unready,
+                                () -> List.of(findings))
+                        .all();
+        return DoctorCli.ofHealth(Json.parse(health), "node").stream()
+                .map(one -> one.text("name", ""))
+                .toList();
     }
 
     private static Result ofPorts(int http, int grpc) {

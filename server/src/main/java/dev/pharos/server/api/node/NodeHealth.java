@@ -59,8 +59,7 @@ public record NodeHealth(
                 });
     }
 
-    private static void components(
-            JsonWriter parts, Optional<Fault> unavailable, List<Finding> found) {
+    private void components(JsonWriter parts, Optional<Fault> unavailable, List<Finding> found) {
         unavailable.ifPresent(
                 fault ->
                         parts.object("durable", part -> down(part, fault))
@@ -97,8 +96,17 @@ public record NodeHealth(
         return reason().isEmpty() ? 200 : NOT_NOW;
     }
 
-    private static void down(JsonWriter json, Fault fault) {
+    /** A drained node is down for its clients, and still takes their writes. */
+    private void down(JsonWriter json, Fault fault) {
+        boolean isOnlyUnready = staleReason.get().or(refusal).isEmpty();
         json.text("status", DOWN)
-                .object("details", details -> details.text("cause", fault.message()));
+                .object(
+                        "details",
+                        details -> {
+                            details.text("cause", fault.message());
+                            if (isOnlyUnready && unreadyReason.get().isPresent()) {
+                                details.flag("onlyUnready", true);
+                            }
+                        });
     }
 }

@@ -318,14 +318,10 @@ public final class NodeClient {
 
     private IOException silent(IOException e) {
         if (e instanceof SSLException) {
-            return new IOException("no agreement on TLS with " + base + ": " + refusal(e));
+            return new IOException("no agreement on TLS with " + base + ": " + refusal(e), e);
         }
         String reason = e instanceof UnknownHostException ? "unknown host " : "";
-        boolean isBroken =
-                !(e instanceof ConnectException
-                        || e instanceof NoRouteToHostException
-                        || e instanceof UnknownHostException
-                        || e instanceof SocketTimeoutException);
+        boolean isBroken = isBroken(e);
         String remedy = " (";
         if (isBroken && isEncrypted()) {
             // A node that refuses a client may close the connection before its alert is read.
@@ -344,6 +340,14 @@ public final class NodeClient {
                         + option
                         + " HOST:PORT)",
                 e);
+    }
+
+    /** Returns whether a connection was made, and then has ended or was not understood. */
+    public static boolean isBroken(IOException failure) {
+        return !(failure instanceof ConnectException
+                || failure instanceof NoRouteToHostException
+                || failure instanceof UnknownHostException
+                || failure instanceof SocketTimeoutException);
     }
 
     private boolean isEncrypted() {
