@@ -4,7 +4,6 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.folder.DataFolder;
 import dev.pharos.server.bootstrap.storage.MysqlStorage;
-import dev.pharos.server.cluster.ClusterStateFile;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
@@ -33,6 +32,7 @@ public final class StartFindings {
     /** A set, as several checks fail for one wrong setting. */
     private final Set<Finding> all = new LinkedHashSet<>();
 
+    /** Absent unless the folder has been used and is sound. */
     private Optional<String> nodeId = Optional.empty();
 
     private StartFindings(Path folder) {
@@ -42,11 +42,22 @@ public final class StartFindings {
     /** Returns the findings of a start as {@link StartCheck#run} takes it, on a data folder. */
     public static List<Finding> of(List<String> flags, Path home, Path folder) {
         StartFindings check = new StartFindings(folder);
-        check.ofFolder(() -> check.nodeId = DataFolder.storedNodeId(folder));
+        check.ofFolder(check::checkFolder);
         check.ofSettings(() -> check.checkSettings(StartCheck.load(flags, home)));
         DiskCheck.space(folder).ifPresent(check.all::add);
         OpenFileLimit.ofThisProcess().finding().ifPresent(check.all::add);
         return List.copyOf(check.all);
+    }
+
+    private void checkFolder() throws IOException {
+        Optional<String> id = DataFolder.storedNodeId(folder);
+        if (id.isPresent()) {
+            var log =
+                    new ComponentSettings(Settings.standard())
+                            .raft(DataFolder.log(folder), id.get());
+            ClusterRuntime.requireLog(state(), log.member().hasData());
+        }
+        nodeId = id;
     }
 
     private void checkSettings(LoadedSettings loaded) {
@@ -60,7 +71,11 @@ public final class StartFindings {
         if (loaded.store() instanceof StoreChoice.Chosen) {
             ofSettings(() -> MysqlStorage.settings(loaded));
         }
-        nodeId.ifPresent(id -> ofFolder(() -> checkMembership(settings, id)));
+        if (settings.of(SettingKeys.STANDALONE)) {
+            nodeId.map(NodeId::new)
+                    .ifPresent(
+                            id -> ofSettings(() -> ClusterRuntime.requireStandalone(state(), id)));
+        }
     }
 
     private void checkList(Settings settings) throws IOException, SettingException {
@@ -70,19 +85,8 @@ public final class StartFindings {
                         settings, ClusterRuntime.readSeedList(StartCheck.plan(settings))));
     }
 
-    private void checkMembership(Settings settings, String id) throws IOException {
-        Path state = folder.resolve(DataFolder.CLUSTER_STATE);
-        if (settings.of(SettingKeys.STANDALONE)) {
-            var _ = ClusterStateFile.open(state); // so that damage is not blamed on the mode
-            ofSettings(() -> ClusterRuntime.requireStandalone(state, new NodeId(id)));
-        } else {
-            ClusterRuntime.requireLog(
-                    state,
-                    new ComponentSettings(settings)
-                            .raft(DataFolder.log(folder), id)
-                            .member()
-                            .hasData());
-        }
+    private Path state() {
+        return folder.resolve(DataFolder.CLUSTER_STATE);
     }
 
     private void ofSettings(StartCheck.Step step) {

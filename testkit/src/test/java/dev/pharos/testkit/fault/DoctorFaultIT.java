@@ -119,6 +119,7 @@ final class DoctorFaultIT {
                     .contains(others.getFirst().address() + " not reached for", "their old data");
             last.stop();
             runCommands(lastResort, last);
+            assertThat(doctor(last).text()).doesNotContain("folder-damaged");
             Files.delete(last.folder().resolve("last.backup"));
             last.restart();
             others.forEach(DoctorFaultIT::restartEmpty);
@@ -156,10 +157,7 @@ final class DoctorFaultIT {
 
             cluster.nodes().forEach(NodeProcess::kill);
             Folders.emptied(last.folder().resolve("data/raft"));
-            assertThat(
-                            CliProcess.types("doctor", "--language=en", "-m", "cluster", data(last))
-                                    .text())
-                    .contains("folder-damaged", "its log is gone");
+            assertThat(doctor(last).text()).contains("folder-damaged", "its log is gone");
             others.forEach(DoctorFaultIT::restartEmpty);
             NodeProcess founder = others.getFirst();
             awaitFinding(founder, "--without " + last.address() + "`");
