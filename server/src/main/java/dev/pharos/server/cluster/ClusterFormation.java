@@ -72,10 +72,6 @@ sealed interface ClusterFormation {
 
     /** Refuse to take part, because waiting does not help. */
     record Refuse(Finding finding) implements ClusterFormation {
-        Refuse(String cause, String remedy) {
-            this(FindingKind.NOT_TAKING_PART.at(ClusterFindings.CLUSTER, cause, remedy));
-        }
-
         String cause() {
             return finding.cause();
         }

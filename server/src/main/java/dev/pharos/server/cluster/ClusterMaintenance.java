@@ -79,7 +79,8 @@ public final class ClusterMaintenance implements Maintenance {
         }
         if (!isFitFollower(target)) {
             String problem = target.problem().isEmpty() ? "it is no follower" : target.problem();
-            throw refused(target.address() + " cannot lead: " + problem, "name another node");
+            throw refused(
+                    "node " + target.address() + " cannot lead: " + problem, "name another node");
         }
         NodeId id = target.id().orElseThrow();
         CompletionStage<?> asked =
@@ -111,7 +112,9 @@ public final class ClusterMaintenance implements Maintenance {
             done.complete(target.address());
         } else if (polls == 0) {
             done.completeExceptionally(
-                    refused(target.address() + " did not take over", "see pharos status"));
+                    refused(
+                            "node " + target.address() + " did not take over",
+                            "see pharos status"));
         } else {
             runtime.after(POLL, runtime.tasks(), () -> awaitLeader(target, polls - 1, done));
         }

@@ -194,14 +194,7 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         group = raftGroup;
         empty = !hasData;
         Stage stage = stateFile.content().stage();
-        if ((stage == Stage.MEMBER || stage == Stage.REMOVED) && empty) {
-            throw new IOException(
-                    "this node was a member of the cluster "
-                            + stateFile.content().cluster().orElseThrow()
-                            + ", but its log is gone from the data folder (remedy: restore the data"
-                            + " folder from a backup, or empty it, so that the node joins as a new"
-                            + " one)");
-        }
+        stateFile.requireLog(hasData);
         stateFile.content().cluster().ifPresent(connections::setCluster);
         if (stage == Stage.REMOVED) {
             setRemoved(true);
@@ -401,7 +394,8 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
             isDeciding = false;
             formation =
                     new ClusterFormation.Refuse(
-                            String.valueOf(e.getMessage()), "start this node again");
+                            FindingKind.NOT_TAKING_PART.at(
+                                    ClusterFindings.CLUSTER, String.valueOf(e.getMessage())));
             LOG.error("this node does not take part in the cluster: {}", e.getMessage());
         }
     }

@@ -8,6 +8,8 @@ import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.spi.FindingException;
+import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,6 +89,19 @@ public final class ClusterStateFile {
 
     public Content content() {
         return content;
+    }
+
+    /** Refuses the folder of a member whose log is gone, as the member could vote a second time. */
+    public void requireLog(boolean hasData) throws IOException {
+        if ((content.stage == Stage.MEMBER || content.stage == Stage.REMOVED) && !hasData) {
+            String reason =
+                    "this node was a member of the cluster "
+                            + content.cluster.orElseThrow()
+                            + ", but its log is gone from the data folder";
+            throw new FindingException(
+                    FindingKind.FOLDER_DAMAGED.at(
+                            file.toAbsolutePath().resolveSibling(".").normalize(), reason));
+        }
     }
 
     /** Replaces the content, which is durable on return. Blocks. */

@@ -228,7 +228,8 @@ public enum FindingKind {
             "wait for that",
             "请等待"),
     LEADER_EXPECTED("no-leader", "{step}", "暂时没有领导者：{step}", "try again in a moment", "请稍后重试"),
-    NOT_TAKING_PART("no-leader", "{reason}", "本节点未参与集群：{reason}", "{remedy}", "{remedy}"),
+    NOT_TAKING_PART(
+            "no-leader", "{reason}", "本节点未参与集群：{reason}", "start this node again", "请重新启动本节点"),
     NOT_ADDED(
             "no-leader",
             "this node waits to be added to the cluster {cluster}",

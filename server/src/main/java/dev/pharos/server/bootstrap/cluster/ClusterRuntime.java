@@ -220,16 +220,7 @@ public final class ClusterRuntime implements AutoCloseable {
      * @throws IOException also when the file is damaged
      */
     public static void requireLog(Path stateFile, boolean hasData) throws IOException {
-        ClusterStateFile.Content content = ClusterStateFile.open(stateFile).content();
-        boolean wasMember =
-                content.stage() == ClusterStateFile.Stage.MEMBER
-                        || content.stage() == ClusterStateFile.Stage.REMOVED;
-        if (wasMember && !hasData) {
-            throw new IOException(
-                    "this node was a member of the cluster "
-                            + content.cluster().orElseThrow()
-                            + ", but its log is gone from the data folder");
-        }
+        ClusterStateFile.open(stateFile).requireLog(hasData);
     }
 
     /**
