@@ -10,7 +10,8 @@ import java.util.TreeMap;
  * Liveness of the cluster's nodes, as this node sees it.
  *
  * @param peers the other nodes that are known; the state of any other node is not known yet
- * @param living the nodes that share the heartbeat checks, this one included
+ * @param living the nodes that share the heartbeat checks; this one too, unless it reaches nodes of
+ *     which none reaches it
  * @param complete whether every node reaches this one and is reached by it
  */
 public record LiveNodes(NavigableMap<NodeId, Peer> peers, List<NodeId> living, boolean complete) {

@@ -145,7 +145,7 @@ public final class EphemeralReplication implements AutoCloseable {
     /** Returns the node that owns an address; empty if it is this one. */
     Optional<NodeId> otherOwner(ClientId client) {
         RendezvousHash nodes = living;
-        return nodes.nodes().size() == 1
+        return nodes.nodes().size() == 1 && nodes.nodes().getFirst().equals(self)
                 ? Optional.empty()
                 : Optional.of(nodes.of(client)).filter(node -> !node.equals(self));
     }

@@ -124,7 +124,10 @@ final class ReplicationPeers {
                 presence = Presence.HIDDEN; // this node itself may be cut off
             }
             seen.put(peer.id, new LiveNodes.Peer(peer.boot(), presence));
-            if (member && presence == Presence.PRESENT && isUp(cluster, peer)) {
+            if (member
+                    && presence == Presence.PRESENT
+                    && peer.reachesThis()
+                    && isReached(cluster, peer.id)) {
                 living.add(peer.id);
             } else if (member && presence != Presence.LOST) {
                 complete = false;
@@ -140,17 +143,29 @@ final class ReplicationPeers {
                                 Collectors.toMap(
                                         ReplicationPeer::incarnation,
                                         ReplicationPeer::heardMillis));
-        return new LiveNodes(seen, living.stream().sorted().toList(), complete);
+        return new LiveNodes(seen, owners(cluster, living, members), complete);
+    }
+
+    /**
+     * Returns the nodes that share the heartbeat checks. A node that reaches others, but is reached
+     * by none, is not among them: they forward no heartbeats to it, and would receive its verdicts.
+     * So it is with a node that was removed from the cluster.
+     */
+    private List<NodeId> owners(Cluster cluster, List<NodeId> living, Set<NodeId> members) {
+        List<NodeId> reached =
+                members.stream().filter(id -> isPresent(id) && isReached(cluster, id)).toList();
+        return living.size() == 1 && !reached.isEmpty()
+                ? reached
+                : living.stream().sorted().toList();
     }
 
     private boolean isPresent(NodeId member) {
         return get(member).presence(settings, runtime.steadyMillis()) == Presence.PRESENT;
     }
 
-    private boolean isUp(Cluster cluster, ReplicationPeer peer) {
-        return peer.reachesThis()
-                && link.reaches(peer.id)
-                && cluster.find(peer.id)
+    private boolean isReached(Cluster cluster, NodeId peer) {
+        return link.reaches(peer)
+                && cluster.find(peer)
                         .filter(node -> node.liveness() == PeerLiveness.UP)
                         .isPresent();
     }

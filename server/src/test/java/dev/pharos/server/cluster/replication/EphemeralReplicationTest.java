@@ -108,6 +108,20 @@ final class EphemeralReplicationTest {
         assertThat(presence(C)).isEqualTo(Presence.HIDDEN);
     }
 
+    /** It would get no heartbeats, and report every address as silent. */
+    @Test
+    void leavesTheHeartbeatChecksToNodesThatDoNotReachThisOne() {
+        start();
+        link.reached.addAll(Set.of(B, C));
+        link.reachesBack = false;
+        runtime.pass(Duration.ofMinutes(1));
+        assertThat(half.now().living()).containsExactly(B, C);
+
+        link.reached.clear();
+        runtime.pass(Duration.ofMinutes(1));
+        assertThat(half.now().living()).containsExactly(SELF);
+    }
+
     /** The state of a node that hears the hidden one includes its changes since then. */
     @Test
     void showsAHiddenNodeAgainAfterMergingAPeersState() {
@@ -195,6 +209,7 @@ final class EphemeralReplicationTest {
         final Set<NodeId> reached = new TreeSet<>();
         List<ReplicationMessages.HeardNode> heardNodes = List.of();
         boolean givesState;
+        boolean reachesBack = true;
 
         @Override
         public void handle(Topic topic, MessageHandler handler) {}
@@ -221,7 +236,7 @@ final class EphemeralReplicationTest {
             }
             ReplicationMessages.Report report =
                     new ReplicationMessages.Report(
-                            new NodeIncarnation(peer, 1), true, SAME, 2, heardNodes);
+                            new NodeIncarnation(peer, 1), reachesBack, SAME, 2, heardNodes);
             return CompletableFuture.completedStage(
                     ReplicationMessages.answer(out -> ReplicationMessages.report(out, report)));
         }
