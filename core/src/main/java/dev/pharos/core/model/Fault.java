@@ -158,11 +158,18 @@ public sealed interface Fault {
     /**
      * The outcome is unknown: the request may have been carried out. Repeating it is safe only if
      * it is idempotent.
+     *
+     * @param cause why no outcome is to be expected soon; empty if that is not known
      */
-    record OutcomeUnknown(Duration waited) implements Fault {
+    record OutcomeUnknown(Duration waited, String cause) implements Fault {
+        public OutcomeUnknown(Duration waited) {
+            this(waited, "");
+        }
+
         @Override
         public String message() {
-            return "no outcome within " + waited.toMillis() + " ms; it may have happened";
+            String unknown = "no outcome within " + waited.toMillis() + " ms; it may have happened";
+            return cause.isEmpty() ? unknown : unknown + " (" + cause + ")";
         }
     }
 

@@ -178,7 +178,7 @@ public final class ProposalBatch {
         if (before instanceof Stage.Waiting) {
             refuse(notSent);
         } else if (before instanceof Stage.Sent) {
-            refuse(outcomeUnknown());
+            refuse(new Fault.OutcomeUnknown(waited()));
         }
     }
 
@@ -204,7 +204,7 @@ public final class ProposalBatch {
         if (before instanceof Stage.Waiting) {
             refuse(fault);
         } else if (before instanceof Stage.Sent) {
-            refuse(outcomeUnknown());
+            refuse(new Fault.OutcomeUnknown(waited(), fault.message()));
         }
     }
 
@@ -231,7 +231,7 @@ public final class ProposalBatch {
         proposals.forEach(one -> one.refuse(fault));
     }
 
-    private Fault outcomeUnknown() {
-        return new Fault.OutcomeUnknown(Duration.ofMillis(runtime.steadyMillis() - createdMillis));
+    private Duration waited() {
+        return Duration.ofMillis(runtime.steadyMillis() - createdMillis);
     }
 }

@@ -39,6 +39,9 @@ final class ProposalQueue {
      */
     static final long HOLD_MILLIS = 400;
 
+    /** Time without a leader after which callers no longer wait for entries that were sent. */
+    private static final long GIVE_UP_MILLIS = 1_500;
+
     /** Pause before a failed attempt is repeated. */
     static final Duration RETRY = Duration.ofMillis(20);
 
@@ -202,10 +205,18 @@ final class ProposalQueue {
             if (leaderTracker.isStandalone() && availability.isFull()) {
                 inFlight.forEach(batch -> batch.endWait(UNANSWERED));
             }
-            inFlight.stream().filter(ProposalBatch::waits).forEach(batch -> batch.fail(now));
+            boolean isLeaderless = now instanceof Fault.NoLeader;
+            boolean givesUp =
+                    isLeaderless && runtime.steadyMillis() - blockedSince >= GIVE_UP_MILLIS;
+            inFlight.stream()
+                    .filter(batch -> givesUp || batch.waits())
+                    .forEach(batch -> batch.fail(now));
             removeEnded();
             for (Proposal<?> next = poll(); next != null; next = poll()) {
                 next.refuse(now);
+            }
+            if (isLeaderless && !inFlight.isEmpty()) {
+                scheduleRun();
             }
         } else if (leader.isPresent()) {
             sendTo(leader.get());

@@ -236,6 +236,21 @@ final class ProposalQueueTest {
         assertThat(fault(add())).as("at once").isEqualTo(NOBODY);
     }
 
+    @Test
+    void tellsCallersOfSentEntriesSoonThatTheMajorityIsGone() throws Exception {
+        ManualRuntime time = new ManualRuntime();
+        proposals = queue(time, Duration.ofSeconds(20));
+        CompletableFuture<ConfigOutcome> reply = add();
+        leaderTracker.clearLeader("it ended");
+        proposals.run();
+
+        time.pass(Duration.ofSeconds(1));
+        assertThat(reply).isNotDone();
+        time.pass(Duration.ofSeconds(1));
+        assertThat(reply).isDone();
+        assertThat(fault(reply).message()).contains("it may have happened", NOBODY.message());
+    }
+
     private ManualRuntime withAnExpectedLeader() {
         ManualRuntime time = new ManualRuntime();
         proposals = queue(time, Duration.ofSeconds(20));
