@@ -52,7 +52,12 @@ public final class ClusterCheck {
         ClusterObservation observation = status.observation();
         List<Finding> all = new ArrayList<>(new ClusterFindings(observation).all(runtime.millis()));
         list.finding().ifPresent(all::add);
-        all.addAll(membership.obstacles(observation));
+        List<Finding> obstacles = membership.obstacles(observation);
+        String own = observation.ownAddress().toString();
+        if (obstacles.stream().anyMatch(one -> one.place().equals(own))) { // it is meant to leave
+            all.removeIf(one -> one.kind() == FindingKind.NODE_NOT_LISTED);
+        }
+        all.addAll(obstacles);
         if (!observation.hasLeader()) {
             Finding reason = NoLeaderReason.explain(status).finding();
             // The last resort is for operators, and not for the 503 that every client gets.

@@ -9,6 +9,7 @@ import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.FindingException;
 import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings.Finding;
 import dev.pharos.server.spi.FormationControl;
@@ -219,7 +220,7 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         ClusterFormation now = ClusterFormation.decide(observation);
         if (observation.findDuplicate().isPresent() || stage == Stage.NONE) {
             if (now instanceof ClusterFormation.Refuse refused) {
-                throw new IOException(refused.cause() + " (remedy: " + refused.remedy() + ")");
+                throw new FindingException(refused.finding());
             }
         }
         switch (stage) {

@@ -82,11 +82,11 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
 
     /** Starts a drain; see {@link Maintenance#drain}. */
     void drain() {
-        if (drain.isPresent() || removedReason().isPresent()) {
+        if (drain.isPresent()) {
             return;
         }
         ClusterView.Cluster cluster = view.now();
-        if (cluster.findAnswering().isEmpty()) {
+        if (cluster.findAnswering().isEmpty() && removedReason().isEmpty()) {
             String others =
                     cluster.nodes().stream()
                             .filter(node -> !node.equals(cluster.ownNode()))
@@ -102,7 +102,7 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
             throw new FaultException(
                     new Fault.Unavailable(
                             "not drained, as no other node can serve the clients" + others,
-                            "bring another node back first"));
+                            "bring another node back, or end its trouble, first"));
         }
         LOG.info("draining");
         Findings.Finding finding = FindingKind.NODE_DRAINING.at(cluster.ownNode().address());
