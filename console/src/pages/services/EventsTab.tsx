@@ -27,7 +27,13 @@ const INITIAL = { address: '', event: '', oldestFirst: false, pageNo: 1, pageSiz
 export function EventsTab({ place }: { place: ServiceKey }) {
   const { t } = useTranslation();
   const [filter, setFilter] = useUrlState(INITIAL);
-  const query = { ...place, ...filter, event: (filter.event || undefined) as Kind | undefined };
+  const query = {
+    namespaceId: place.namespaceId,
+    // With its group, because the name itself may contain @@.
+    serviceName: `${place.groupName}@@${place.serviceName}`,
+    ...filter,
+    event: (filter.event || undefined) as Kind | undefined,
+  };
   const events = useQuery({
     queryKey: ['services', 'events', query],
     queryFn: async () => {

@@ -63,6 +63,14 @@ final class ServiceCliTest {
                         value));
     }
 
+    /** Uses a namespace that the lists of the other tests do not show. */
+    private void registerAndRemove(String service, String ip) throws IOException {
+        Map<String, String> instance =
+                Map.of("namespaceId", "past", "serviceName", service, "ip", ip, "port", "80");
+        client.send("/v1/ns/instance", Map.of(), instance);
+        client.delete("/v1/ns/instance", instance);
+    }
+
     @AfterAll
     void stop() {
         node.close();
@@ -85,6 +93,14 @@ final class ServiceCliTest {
                         "REGISTERED 127.0.1.10");
         assertThat(run("history", "unknown").err())
                 .contains("no such event is known", "only while they run");
+    }
+
+    @Test
+    void takesTheGroupFromTheName() throws IOException {
+        registerAndRemove("shop@@tills", "127.0.1.4");
+
+        assertThat(run("history", "shop@@tills", "--namespace", "past").out())
+                .containsPattern("127.0.1.4:80 +registered");
     }
 
     @Test

@@ -1,9 +1,9 @@
 package dev.pharos.server.api.naming;
 
 import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
 import static dev.pharos.server.api.endpoint.Field.text;
-import static dev.pharos.server.api.naming.NamingParams.SERVICE;
 
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
@@ -13,6 +13,7 @@ import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.GroupedNames;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.Page;
@@ -29,6 +30,14 @@ import java.util.Optional;
  */
 public record ServiceHistoryEndpoints(
         ServiceHistoryService histories, ServiceCatalogService catalog) implements Endpoints {
+    /** Takes a name as logs and clients print it, too: a wrong one would only find no events. */
+    private static final Param<ServiceName> SERVICE =
+            Param.of(
+                    NAMESPACE,
+                    text("groupName").or(ServiceName.DEFAULT_GROUP),
+                    text("serviceName").about("a name, or groupName@@serviceName").required(),
+                    GroupedNames::service);
+
     private static final Param<Optional<InstanceEvent.Kind>> KIND =
             text("event")
                     .about("only events of this kind")
