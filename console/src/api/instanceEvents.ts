@@ -10,7 +10,7 @@ export interface CheckResult {
 
 export type EventReason = { message: string } & (
   | { type: 'REQUEST'; user: string; ip: string; agent: string; app: string; connection: string }
-  | { type: 'NO_HEARTBEAT'; since: number }
+  | { type: 'NO_HEARTBEAT'; since: number; exact: boolean }
   | { type: 'CONNECTION_ENDED'; connection: string }
   | { type: 'NODE_OUT_OF_REACH'; nodes: string[] }
   | ({ type: 'CHECK' } & CheckResult)

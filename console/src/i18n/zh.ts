@@ -203,6 +203,7 @@ export const zh = {
     '没有匹配的配置。请减少搜索条件，或切换命名空间。',
   'No configurations here yet. Create one, or import an export of another server.':
     '暂无配置。请新建，或导入其他服务器的导出文件。',
+  'No heartbeat since at least {time}': '至少自 {time} 起没有心跳',
   'No heartbeat since {time}': '自 {time} 起没有心跳',
   'No history: it begins with the first publication.': '暂无历史，首次发布后开始记录。',
   'No instance fits.': '没有符合条件的实例。',

@@ -33,7 +33,9 @@ export function reasonInWords(reason: EventReason, t: Translate): string {
         ? t('Request from {ip}', { ip: reason.ip })
         : t('Request by {user} from {ip}', { user: reason.user, ip: reason.ip });
     case 'NO_HEARTBEAT':
-      return t('No heartbeat since {time}', { time: clock(reason.since) });
+      return reason.exact
+        ? t('No heartbeat since {time}', { time: clock(reason.since) })
+        : t('No heartbeat since at least {time}', { time: clock(reason.since) });
     case 'CONNECTION_ENDED':
       return t('Its connection {id} ended', { id: reason.connection });
     case 'NODE_OUT_OF_REACH':

@@ -3,6 +3,7 @@ package dev.pharos.core.naming;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ClientId;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Instances that one client has registered for one service. Mutable; used only inside a {@link
@@ -62,6 +63,12 @@ final class ClientRegistration {
             sum += instance.bytes();
         }
         return sum;
+    }
+
+    NamingState.Heartbeats heartbeats() {
+        return new NamingState.Heartbeats(
+                lastHeardMillis,
+                lastContactMillis == NEVER ? Optional.empty() : Optional.of(lastContactMillis));
     }
 
     /** Returns a copy with other instances. */

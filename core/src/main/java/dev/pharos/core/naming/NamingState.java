@@ -127,7 +127,14 @@ public final class NamingState {
      * @param silentSinceMillis the start of its timeout
      * @param receivedMillis its last heartbeat or registration that has reached this node
      */
-    public record Heartbeats(long silentSinceMillis, Optional<Long> receivedMillis) {}
+    public record Heartbeats(long silentSinceMillis, Optional<Long> receivedMillis) {
+        /**
+         * Returns false if the timeout began with something else, such as the start of the node.
+         */
+        public boolean isSilentSinceContact() {
+            return receivedMillis.equals(Optional.of(silentSinceMillis));
+        }
+    }
 
     /**
      * Creates an empty state.
@@ -216,9 +223,9 @@ public final class NamingState {
 
     /**
      * Returns when the addresses with heartbeats were last heard that have been removed from a
-     * service since the last call. Unit: milliseconds of the commands' clock.
+     * service since the last call.
      */
-    public Map<ClientId, Long> drainLastHeard(ServiceName name) {
+    public Map<ClientId, Heartbeats> drainLastHeard(ServiceName name) {
         ServiceState service = services.get(name);
         return service == null ? Collections.emptyMap() : service.drainLastHeard();
     }
@@ -228,12 +235,7 @@ public final class NamingState {
         return Optional.ofNullable(services.get(name))
                 .map(service -> service.ephemeral.get(client))
                 .filter(registration -> registration.sendsHeartbeats)
-                .map(
-                        registration ->
-                                new Heartbeats(
-                                        registration.lastHeardMillis,
-                                        Optional.of(registration.lastContactMillis)
-                                                .filter(at -> at != ClientRegistration.NEVER)));
+                .map(ClientRegistration::heartbeats);
     }
 
     public boolean isDisabledByOverride(ServiceName name, Instance.Address address) {

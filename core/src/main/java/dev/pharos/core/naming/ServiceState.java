@@ -42,7 +42,7 @@ final class ServiceState {
     private long emptySinceMillis = Long.MAX_VALUE;
 
     /** When the addresses were last heard that were removed since {@link #drainLastHeard}. */
-    private @Nullable TreeMap<ClientId, Long> lastHeard;
+    private @Nullable TreeMap<ClientId, NamingState.Heartbeats> lastHeard;
 
     /** Null while a single client has registered all instances. */
     private @Nullable InstanceIndex index;
@@ -211,13 +211,14 @@ final class ServiceState {
             if (lastHeard == null) {
                 lastHeard = new TreeMap<>();
             }
-            lastHeard.put(client, before.lastHeardMillis);
+            lastHeard.put(client, before.heartbeats());
         }
         return before;
     }
 
-    Map<ClientId, Long> drainLastHeard() {
-        Map<ClientId, Long> all = lastHeard == null ? Collections.emptyMap() : lastHeard;
+    Map<ClientId, NamingState.Heartbeats> drainLastHeard() {
+        Map<ClientId, NamingState.Heartbeats> all =
+                lastHeard == null ? Collections.emptyMap() : lastHeard;
         lastHeard = null;
         return all;
     }

@@ -70,9 +70,10 @@ final class InstanceRecordFields {
                 List.of(caller.ip(), caller.agent(), caller.app(), caller.user(), connection)
                         .forEach(out::text);
             }
-            case EventReason.NoHeartbeat(var silentMillis) -> {
+            case EventReason.NoHeartbeat(var silentMillis, var isExact) -> {
                 out.int8(NO_HEARTBEAT);
                 out.int64(silentMillis);
+                out.flag(isExact);
             }
             case EventReason.ConnectionEnded(var connection) -> {
                 out.int8(CONNECTION_ENDED);
@@ -104,7 +105,7 @@ final class InstanceRecordFields {
             case REQUESTED ->
                     new EventReason.Requested(
                             new Caller(in.text(), in.text(), in.text(), in.text()), in.text());
-            case NO_HEARTBEAT -> new EventReason.NoHeartbeat(in.int64());
+            case NO_HEARTBEAT -> new EventReason.NoHeartbeat(in.int64(), in.flag());
             case CONNECTION_ENDED -> new EventReason.ConnectionEnded(in.text());
             case NODE_OUT_OF_REACH ->
                     new EventReason.NodeOutOfReach(in.each(node -> new NodeId(node.text())));

@@ -33,8 +33,12 @@ public sealed interface EventReason {
         }
     }
 
-    /** No heartbeat has arrived for so long before the event. */
-    record NoHeartbeat(long silentMillis) implements EventReason {}
+    /**
+     * No heartbeat has arrived for so long before the event.
+     *
+     * @param isExact false if the node only began to wait then, so that the silence may be longer
+     */
+    record NoHeartbeat(long silentMillis, boolean isExact) implements EventReason {}
 
     /** The gRPC connection that had registered the instance has ended. */
     record ConnectionEnded(String connection) implements EventReason {}

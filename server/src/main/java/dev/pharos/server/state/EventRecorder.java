@@ -50,7 +50,7 @@ final class EventRecorder {
             ChangeSource source,
             ServiceView before,
             ServiceView now,
-            Map<ClientId, Long> lastHeard) {}
+            Map<ClientId, NamingState.Heartbeats> lastHeard) {}
 
     EventRecorder(
             NodeRuntime runtime, NamingState state, PendingRequests requests, LastChecks checks) {
@@ -177,19 +177,24 @@ final class EventRecorder {
             case EphemeralCommand.Renew _ -> Plain.HEARTBEAT;
             case EphemeralCommand.Disconnect gone ->
                     new EventReason.ConnectionEnded(gone.client().value());
-            case EphemeralCommand.Sweep _ -> {
-                ClientId client = client(instance.address());
-                yield Optional.ofNullable(change.lastHeard().get(client))
-                        .or(
-                                () ->
-                                        state.findHeartbeats(change.now().name(), client)
-                                                .map(NamingState.Heartbeats::silentSinceMillis))
-                        .<EventReason>map(
-                                since ->
-                                        new EventReason.NoHeartbeat(runtime.steadyMillis() - since))
-                        .orElse(Plain.CLIENT_NOT_BACK);
-            }
+            case EphemeralCommand.Sweep _ ->
+                    findHeartbeats(change, instance)
+                            .map(this::silence)
+                            .orElse(Plain.CLIENT_NOT_BACK);
         };
+    }
+
+    private EventReason silence(NamingState.Heartbeats heartbeats) {
+        return new EventReason.NoHeartbeat(
+                runtime.steadyMillis() - heartbeats.silentSinceMillis(),
+                heartbeats.isSilentSinceContact());
+    }
+
+    /** Also finds those of an instance that the change has removed. */
+    private Optional<NamingState.Heartbeats> findHeartbeats(Change change, Instance instance) {
+        ClientId client = client(instance.address());
+        return Optional.ofNullable(change.lastHeard().get(client))
+                .or(() -> state.findHeartbeats(change.now().name(), client));
     }
 
     /** Returns the reason of a command that no request to this node has caused. */

@@ -242,7 +242,7 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
         for (ServiceName name : state.drainChanged()) {
             Optional<ServiceView> now = state.view(name);
             Optional<ServiceView> earlier = changed.put(name, now);
-            Map<ClientId, Long> lastHeard = state.drainLastHeard(name);
+            Map<ClientId, NamingState.Heartbeats> lastHeard = state.drainLastHeard(name);
             if (announcing && !source.equals(PAST)) {
                 Optional<ServiceView> before =
                         earlier == null ? find(name).map(EncodedValue::value) : earlier;

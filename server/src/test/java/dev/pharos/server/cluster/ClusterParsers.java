@@ -101,7 +101,7 @@ public final class ClusterParsers {
         for (EventReason reason :
                 List.of(
                         new EventReason.Requested(Caller.NODE, "c"),
-                        new EventReason.NoHeartbeat(1),
+                        new EventReason.NoHeartbeat(1, true),
                         new EventReason.ConnectionEnded("c"),
                         new EventReason.NodeOutOfReach(List.of(NODE)),
                         new EventReason.Checked(check),

@@ -47,10 +47,10 @@ public record EventJson(Function<NodeId, String> nodeNames) {
                         + part(", client ", caller.agent())
                         + part(", connection ", connection);
             }
-            case EventReason.NoHeartbeat(var silentMillis) -> {
+            case EventReason.NoHeartbeat(var silentMillis, var isExact) -> {
                 long since = event.atMillis() - silentMillis;
-                json.text("type", "NO_HEARTBEAT").number("since", since);
-                yield "no heartbeat since "
+                json.text("type", "NO_HEARTBEAT").number("since", since).flag("exact", isExact);
+                yield (isExact ? "no heartbeat since " : "no heartbeat since at least ")
                         + Instant.ofEpochMilli(since).truncatedTo(ChronoUnit.SECONDS);
             }
             case EventReason.ConnectionEnded(var connection) -> {

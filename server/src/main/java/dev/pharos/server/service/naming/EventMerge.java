@@ -51,8 +51,9 @@ final class EventMerge {
         Entry merged() {
             InstanceEvent event = best.event();
             EventReason reason =
-                    event.reason() instanceof EventReason.NoHeartbeat(var silent)
-                            ? new EventReason.NoHeartbeat(silent - (event.atMillis() - atMillis))
+                    event.reason() instanceof EventReason.NoHeartbeat(var silent, var isExact)
+                            ? new EventReason.NoHeartbeat(
+                                    silent - (event.atMillis() - atMillis), isExact)
                             : event.reason();
             return new Entry(
                     new InstanceEvent(atMillis, event.address(), event.kind(), reason),

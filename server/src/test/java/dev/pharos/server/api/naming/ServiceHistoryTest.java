@@ -155,12 +155,10 @@ final class ServiceHistoryTest {
 
     @Test
     void tellsSinceWhenHeartbeatsAreMissingAndOutlivesTheService() {
-        done(a.instances.register(OPERATOR, ORDERS, ONE));
+        Node owner = ownerOf(ONE);
+        done(owner.instances.register(OPERATOR, ORDERS, ONE));
         pass(20);
         ClientId client = ClientId.address(ONE.ip(), 80, true);
-        NodeId ownerId = new RendezvousHash(List.of(a.id, b.id, c.id)).of(client);
-        Node owner =
-                running.stream().filter(node -> node.id.equals(ownerId)).findFirst().orElseThrow();
         done(
                 owner.state.submit(
                         new EphemeralCommand.Renew(ORDERS, client, owner.runtime.steadyMillis())));
@@ -180,6 +178,19 @@ final class ServiceHistoryTest {
                         "HEALTHY heartbeats arrive again",
                         "UNHEALTHY no heartbeat since 1970-01-01T00:00:20Z",
                         "REMOVED no heartbeat since 1970-01-01T00:00:20Z");
+    }
+
+    @Test
+    void doesNotTakeTheStartOfANodeForTheLastHeartbeat() {
+        done(ownerOf(ONE).instances.register(SCRIPT, ORDERS, ONE));
+        pass(10);
+        ownerOf(ONE).state.start();
+        pass(60);
+
+        assertThat(reasons())
+                .endsWith(
+                        "UNHEALTHY no heartbeat since at least 1970-01-01T00:00:10Z",
+                        "REMOVED no heartbeat since at least 1970-01-01T00:00:10Z");
     }
 
     @Test
@@ -277,6 +288,13 @@ final class ServiceHistoryTest {
         assertThat(found.apply("127.0.1.1:8")).isEmpty();
         assertThat(found.apply("127.0.1.")).containsExactly("127.0.1.1", "127.0.1.10");
         assertThat(found.apply("%5B::1%5D:80")).containsExactly("::1");
+    }
+
+    private Node ownerOf(Instance instance) {
+        NodeId owner =
+                new RendezvousHash(List.of(a.id, b.id, c.id))
+                        .of(ClientId.address(instance.ip(), instance.port(), true));
+        return running.stream().filter(node -> node.id.equals(owner)).findFirst().orElseThrow();
     }
 
     private static Instance persistent() {
