@@ -14,7 +14,7 @@ export type EventReason = { message: string } & (
   | { type: 'CONNECTION_ENDED'; connection: string }
   | { type: 'NODE_OUT_OF_REACH'; nodes: string[] }
   | ({ type: 'CHECK' } & CheckResult)
-  | { type: 'REPLICATED' | 'CAUGHT_UP'; node: string }
+  | { type: 'REPLICATED' | 'CAUGHT_UP' | 'PROBABLY_NO_HEARTBEAT'; node: string }
   | {
       type:
         | 'HEARTBEAT'

@@ -251,6 +251,8 @@ export const zh = {
   Persistent: '持久化',
   'Persistent instances, settings of services and instances, and accounts cannot be changed now.':
     '当前无法修改持久化实例、服务和实例的设置以及账号。',
+  'Probably no heartbeat; reported by node {node} without a reason':
+    '可能是没有心跳；由节点 {node} 通报，未附原因',
   'Programs that log in with this name are refused from then on.':
     '使用此用户名登录的程序将被拒绝。',
   Progress: '进度',

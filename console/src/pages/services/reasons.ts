@@ -46,6 +46,10 @@ export function reasonInWords(reason: EventReason, t: Translate): string {
       return t('Health check: {result}', { result: checkInWords(reason, t) });
     case 'REPLICATED':
       return t('Reported by node {node}; the reason is not known', { node: reason.node });
+    case 'PROBABLY_NO_HEARTBEAT':
+      return t('Probably no heartbeat; reported by node {node} without a reason', {
+        node: reason.node,
+      });
     case 'CAUGHT_UP':
       return t('Learnt from node {node}; it may have happened earlier', { node: reason.node });
     case 'HEARTBEAT':

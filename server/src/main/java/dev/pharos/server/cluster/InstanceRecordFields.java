@@ -22,6 +22,7 @@ final class InstanceRecordFields {
     private static final int CHECKED = 5;
     private static final int REPLICATED = 6;
     private static final int PLAIN = 7;
+    private static final int PROBABLY_NO_HEARTBEAT = 8;
 
     private InstanceRecordFields() {}
 
@@ -92,6 +93,10 @@ final class InstanceRecordFields {
                 out.text(from.value());
                 out.flag(isLate);
             }
+            case EventReason.ProbablyNoHeartbeat(var from) -> {
+                out.int8(PROBABLY_NO_HEARTBEAT);
+                out.text(from.value());
+            }
             case EventReason.Plain plain -> {
                 out.int8(PLAIN);
                 out.text(plain.name());
@@ -111,6 +116,8 @@ final class InstanceRecordFields {
                     new EventReason.NodeOutOfReach(in.each(node -> new NodeId(node.text())));
             case CHECKED -> new EventReason.Checked(outcome(in));
             case REPLICATED -> new EventReason.Replicated(new NodeId(in.text()), in.flag());
+            case PROBABLY_NO_HEARTBEAT ->
+                    new EventReason.ProbablyNoHeartbeat(new NodeId(in.text()));
             case PLAIN -> constant(in, EventReason.Plain.values());
             default -> throw in.broken("the unknown reason " + type);
         };

@@ -60,6 +60,12 @@ public sealed interface EventReason {
      */
     record Replicated(NodeId from, boolean isLate) implements EventReason {}
 
+    /**
+     * Another node has marked an instance with heartbeats unhealthy, or removed an unhealthy one.
+     * Missing heartbeats are a guess: a request would look the same here.
+     */
+    record ProbablyNoHeartbeat(NodeId from) implements EventReason {}
+
     /** Reasons without arguments. The names are part of the messages between nodes. */
     enum Plain implements EventReason {
         /** A heartbeat has arrived again. */

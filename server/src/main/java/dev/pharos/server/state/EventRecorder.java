@@ -157,7 +157,12 @@ final class EventRecorder {
                     requests.find(command).orElseGet(() -> reason(command, change.now()));
             case ChangeSource.Replicated(var from, var isWholeState) ->
                     requests.findForwarded(change.now().name(), instance, kind == Kind.REMOVED)
-                            .orElseGet(() -> new EventReason.Replicated(from, isWholeState));
+                            .orElseGet(
+                                    () ->
+                                            !isWholeState && looksSilent(change, kind, instance)
+                                                    ? new EventReason.ProbablyNoHeartbeat(from)
+                                                    : new EventReason.Replicated(
+                                                            from, isWholeState));
             case ChangeSource.Answered(var from) ->
                     requests.findForwarded(change.now().name(), instance, kind == Kind.REMOVED)
                             .orElseGet(() -> new EventReason.Replicated(from, false));
@@ -168,6 +173,13 @@ final class EventRecorder {
             case ChangeSource.Past _ ->
                     throw new IllegalArgumentException("the past has no events");
         };
+    }
+
+    /** Writes carry no reason, and the node that knows it may be dead when someone asks. */
+    private boolean looksSilent(Change change, Kind kind, Instance instance) {
+        return (kind == Kind.UNHEALTHY || kind == Kind.REMOVED)
+                && !instance.healthy()
+                && findHeartbeats(change, instance).isPresent();
     }
 
     private EventReason reason(EphemeralCommand command, Change change, Instance instance) {

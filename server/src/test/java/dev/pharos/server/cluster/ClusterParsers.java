@@ -106,6 +106,7 @@ public final class ClusterParsers {
                         new EventReason.NodeOutOfReach(List.of(NODE)),
                         new EventReason.Checked(check),
                         new EventReason.Replicated(NODE, true),
+                        new EventReason.ProbablyNoHeartbeat(NODE),
                         EventReason.Plain.HEARTBEAT)) {
             InstanceEvent event = new InstanceEvent(1, address, InstanceEvent.Kind.REMOVED, reason);
             readers.add(in -> InstanceRecordFields.event(in, 0));

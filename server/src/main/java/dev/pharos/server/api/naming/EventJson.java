@@ -74,6 +74,11 @@ public record EventJson(Function<NodeId, String> nodeNames) {
                         ? "learnt from node " + node + "; it may have happened earlier"
                         : "reported by node " + node + "; the reason is not known";
             }
+            case EventReason.ProbablyNoHeartbeat(var from) -> {
+                String node = nodeNames.apply(from);
+                json.text("type", "PROBABLY_NO_HEARTBEAT").text("node", node);
+                yield "probably no heartbeat; reported by node " + node + " without a reason";
+            }
             case EventReason.Plain plain -> {
                 json.text("type", plain.name());
                 yield message(plain);

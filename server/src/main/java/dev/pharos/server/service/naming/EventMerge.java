@@ -23,7 +23,7 @@ final class EventMerge {
     /** Time within which all nodes in reach see a change, even busy ones. */
     private static final long SPREAD_MILLIS = 5_000;
 
-    private static final int FIRST_HAND = 2;
+    private static final int FIRST_HAND = 3;
 
     /** One change, with the best account of it so far. */
     private static final class Change {
@@ -116,12 +116,17 @@ final class EventMerge {
 
     /** Returns how much the node knew about the reason. */
     private static int rank(InstanceEvent event) {
-        EventReason reason = event.reason();
-        if (reason instanceof EventReason.Replicated(_, var isLate)) {
-            return isLate ? -1 : 0;
-        }
-        return reason == Plain.REQUEST_ELSEWHERE || reason == Plain.CHECK_ELSEWHERE
-                ? 1
-                : FIRST_HAND;
+        return switch (event.reason()) {
+            case EventReason.Replicated(_, var isLate) -> isLate ? -1 : 0;
+            case EventReason.ProbablyNoHeartbeat _ -> 1;
+            case Plain.REQUEST_ELSEWHERE, Plain.CHECK_ELSEWHERE -> 2;
+            case Plain _,
+                    EventReason.Requested _,
+                    EventReason.NoHeartbeat _,
+                    EventReason.ConnectionEnded _,
+                    EventReason.NodeOutOfReach _,
+                    EventReason.Checked _ ->
+                    FIRST_HAND;
+        };
     }
 }

@@ -53,6 +53,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -194,6 +195,34 @@ final class ServiceHistoryTest {
     }
 
     @Test
+    void guessesMissingHeartbeatsOnlyWhenTheirJudgeCannotBeAsked() {
+        List<Instance> ofC =
+                IntStream.range(1, 100)
+                        .mapToObj(port -> Instance.at(ORDERS, ONE.ip(), port))
+                        .filter(one -> ownerOf(one) == c)
+                        .toList();
+        Instance healthy = ofC.get(0);
+        Instance deregistered = ofC.get(1);
+        Instance silent = ofC.get(2);
+        for (Instance one : List.of(healthy, deregistered, silent)) {
+            done(c.instances.register(SCRIPT, ORDERS, one));
+        }
+        done(c.instances.deregister(SCRIPT, ORDERS, healthy.ip(), healthy.port(), true));
+        pass(22);
+        done(c.instances.deregister(SCRIPT, ORDERS, deregistered.ip(), deregistered.port(), true));
+        pass(60);
+        assertThat(reasons()).hasSize(8).noneMatch(reason -> reason.contains("probably"));
+        links.drop(c.id);
+
+        String guess = "probably no heartbeat; reported by node 127.0.0.1:8852 without a reason";
+        assertThat(reasons("&address=" + silent.ip() + ":" + silent.port()))
+                .endsWith("UNHEALTHY " + guess, "REMOVED " + guess);
+        assertThat(events("&address=" + healthy.ip() + ":" + healthy.port()))
+                .hasSize(2)
+                .allMatch(event -> event.endsWith("the reason is not known"));
+    }
+
+    @Test
     void namesTheConnectionThatHasEnded() {
         done(b.instances.register(SCRIPT, ORDERS, CONNECTION, List.of(ONE)));
         b.instances.disconnect(CONNECTION, false);
@@ -326,7 +355,11 @@ final class ServiceHistoryTest {
     }
 
     private List<String> reasons() {
-        return events("").stream().map(event -> event.replaceFirst(" 885.", "")).toList();
+        return reasons("");
+    }
+
+    private List<String> reasons(String filter) {
+        return events(filter).stream().map(event -> event.replaceFirst(" 885.", "")).toList();
     }
 
     /** Returns kind, port of the node, and reason of each event. */
