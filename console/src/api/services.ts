@@ -1,5 +1,5 @@
 import { call } from './http';
-import type { CheckResult } from './instanceEvents';
+import type { CheckResult, InstanceEvent } from './instanceEvents';
 import type { Query } from './requests';
 import type {
   Instance,
@@ -84,10 +84,18 @@ export const listInstances = (query: InstanceFilter): Promise<InstancePage> =>
 export type FoundInstance = ServiceKey &
   Pick<Instance, 'ip' | 'port' | 'clusterName' | 'healthy' | 'enabled'>;
 
-/** Finds the instances at an address in all namespaces. */
+export type GoneInstance = ServiceKey & InstanceEvent;
+
+export interface Search extends Page<FoundInstance> {
+  gone: GoneInstance[];
+  goneTruncated: boolean;
+  silentNodes: string[];
+}
+
+/** Finds the instances that are or were at an address, in all namespaces. */
 export const searchInstances = (
   query: Query<'GET', '/v3/console/ns/instance/search'>,
-): Promise<Page<FoundInstance>> => call('GET', `${BASE}/instance/search`, { query });
+): Promise<Search> => call('GET', `${BASE}/instance/search`, { query });
 
 const placeOf = (key: ServiceKey, { ip, port, clusterName }: Instance) => ({
   ...key,

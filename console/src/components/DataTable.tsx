@@ -4,7 +4,7 @@ import type { Page } from '../api/types';
 import { useTranslation } from '../i18n';
 import { Failure } from './Failure';
 
-interface Query<T> {
+export interface Query<T> {
   data: T | undefined;
   error: Error | null;
   isPending: boolean;

@@ -128,6 +128,8 @@ export const zh = {
   Instances: '实例',
   'Instances at this address, in all services and namespaces:':
     '所有服务和命名空间中位于此地址的实例：',
+  'Instances may be left out; narrow the address.': '可能还有实例未列出；请缩小地址范围。',
+  'Instances that are gone:': '已移除的实例：',
   'Instances disappear when their clients do': '临时实例：客户端断开后自动移除',
   'Instances in any state': '任意状态的实例',
   'Instances that take calls': '可调用实例',

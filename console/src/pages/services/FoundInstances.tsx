@@ -6,6 +6,7 @@ import { Name } from '../../components/Name';
 import { servicePath } from '../../components/paths';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
+import { GoneInstances } from './GoneInstances';
 
 interface Props {
   address: string;
@@ -70,6 +71,7 @@ export function FoundInstances({ address, paging, onPage }: Props) {
           },
         ]}
       />
+      <GoneInstances search={found} />
     </>
   );
 }

@@ -112,10 +112,7 @@ final class ServiceCli {
             })
     int history(@Mixin TargetNode target, @Mixin OutputFormat format, @Mixin EventQuery query)
             throws IOException {
-        JsonObject answer =
-                target.node().object("/v3/admin/ns/service/history", query.parameters());
-        JsonObject history =
-                answer.object("data").orElseThrow(() -> new IOException("the answer has no data"));
+        JsonObject history = data(target, "/v3/admin/ns/service/history", query.parameters());
         List<JsonObject> events = history.objects("pageItems");
         List<String> silent = history.texts("silentNodes");
         if (format.json()) {
@@ -128,13 +125,11 @@ final class ServiceCli {
         TextTable table = new TextTable("TIME", "INSTANCE", "EVENT", "NODE", "REASON");
         for (JsonObject event : events) {
             table.row(
-                    Instant.ofEpochMilli(event.number("time", 0))
-                            .truncatedTo(ChronoUnit.SECONDS)
-                            .toString(),
+                    time(event),
                     address(event),
                     event.text("event", "").toLowerCase(Locale.ROOT),
                     event.text("node", ""),
-                    event.object("reason").map(reason -> reason.text("message", "")).orElse(""));
+                    reason(event));
         }
         table.print(format.out());
         long older = history.number("totalCount", 0) - events.size();
@@ -148,13 +143,7 @@ final class ServiceCli {
                                     + " --namespace. Nodes keep only the latest events, and only"
                                     + " while they run");
         }
-        if (!silent.isEmpty()) {
-            format.err()
-                    .println(
-                            "pharos: events or reasons may be missing, because these nodes"
-                                    + " did not answer: "
-                                    + String.join(", ", silent));
-        }
+        warnOfSilent(format, silent);
         return 0;
     }
 
@@ -198,7 +187,8 @@ final class ServiceCli {
     }
 
     @Command(
-            description = "Find the instances at an address, in all services and namespaces.",
+            description =
+                    "Find the instances at an address in all namespaces, and why others are gone.",
             footer = {
                 "",
                 "Examples:",
@@ -212,27 +202,100 @@ final class ServiceCli {
             throws IOException {
         Map<String, String> search =
                 Map.of("address", address, "pageSize", String.valueOf(Integer.MAX_VALUE));
-        List<JsonObject> found =
-                target.node().object("/v3/admin/ns/instance/search", search).object("data").stream()
-                        .flatMap(data -> data.objects("pageItems").stream())
-                        .toList();
+        JsonObject answer = data(target, "/v3/admin/ns/instance/search", search);
+        List<JsonObject> found = answer.objects("pageItems");
+        List<JsonObject> gone = answer.objects("gone");
+        List<String> silent = answer.texts("silentNodes");
+        boolean isTruncated = Boolean.parseBoolean(answer.text("goneTruncated", ""));
+        int status = found.isEmpty() ? CliMain.NEGATIVE : 0;
         if (format.json()) {
-            format.print(json -> json.raw("instances", TargetNode.toJsonArray(found)));
-        } else {
-            TextTable table =
-                    new TextTable("NAMESPACE", "GROUP", "SERVICE", "ADDRESS", "HEALTHY", "ENABLED");
-            for (JsonObject one : found) {
-                table.row(
-                        one.text("namespaceId", ""),
-                        group(one),
-                        one.text("serviceName", ""),
-                        address(one),
-                        one.text("healthy", ""),
-                        one.text("enabled", ""));
-            }
-            table.print(format.out());
+            format.print(
+                    json ->
+                            json.raw("instances", TargetNode.toJsonArray(found))
+                                    .raw("gone", TargetNode.toJsonArray(gone))
+                                    .flag("goneTruncated", isTruncated)
+                                    .texts("silentNodes", silent));
+            return status;
         }
-        return found.isEmpty() ? CliMain.NEGATIVE : 0;
+        if (found.isEmpty()) {
+            format.err()
+                    .println(
+                            "pharos: no instance is at "
+                                    + address
+                                    + (gone.isEmpty() ? ", and no event tells of one" : " now"));
+        } else {
+            foundTable(found).print(format.out());
+        }
+        if (!gone.isEmpty()) {
+            if (!found.isEmpty()) {
+                format.out().println();
+            }
+            goneTable(gone).print(format.out());
+        }
+        if (isTruncated) {
+            format.err()
+                    .println("pharos: instances that are gone may be left out; narrow the address");
+        }
+        warnOfSilent(format, silent);
+        return status;
+    }
+
+    private static TextTable foundTable(List<JsonObject> found) {
+        TextTable table =
+                new TextTable("NAMESPACE", "GROUP", "SERVICE", "ADDRESS", "HEALTHY", "ENABLED");
+        for (JsonObject one : found) {
+            table.row(
+                    one.text("namespaceId", ""),
+                    group(one),
+                    one.text("serviceName", ""),
+                    address(one),
+                    one.text("healthy", ""),
+                    one.text("enabled", ""));
+        }
+        return table;
+    }
+
+    private static TextTable goneTable(List<JsonObject> gone) {
+        TextTable table =
+                new TextTable("NAMESPACE", "GROUP", "SERVICE", "ADDRESS", "REMOVED", "REASON");
+        for (JsonObject one : gone) {
+            table.row(
+                    one.text("namespaceId", ""),
+                    group(one),
+                    one.text("serviceName", ""),
+                    address(one),
+                    time(one),
+                    reason(one));
+        }
+        return table;
+    }
+
+    private static JsonObject data(TargetNode target, String path, Map<String, String> parameters)
+            throws IOException {
+        return target.node()
+                .object(path, parameters)
+                .object("data")
+                .orElseThrow(() -> new IOException("the answer has no data"));
+    }
+
+    private static void warnOfSilent(OutputFormat format, List<String> silent) {
+        if (!silent.isEmpty()) {
+            format.err()
+                    .println(
+                            "pharos: events or reasons may be missing, because these nodes"
+                                    + " did not answer: "
+                                    + String.join(", ", silent));
+        }
+    }
+
+    private static String time(JsonObject event) {
+        return Instant.ofEpochMilli(event.number("time", 0))
+                .truncatedTo(ChronoUnit.SECONDS)
+                .toString();
+    }
+
+    private static String reason(JsonObject event) {
+        return event.object("reason").map(reason -> reason.text("message", "")).orElse("");
     }
 
     private static String address(JsonObject instance) {

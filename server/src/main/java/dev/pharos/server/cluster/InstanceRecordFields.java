@@ -5,6 +5,7 @@ import dev.pharos.core.naming.HealthCheckState;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.EventReason;
 import dev.pharos.server.spi.InstanceEvent;
@@ -39,6 +40,15 @@ final class InstanceRecordFields {
                 address(in),
                 constant(in, InstanceEvent.Kind.values()),
                 reason(in));
+    }
+
+    static void removal(ByteWriter out, InstanceRecords.Removal removal) {
+        NamingFields.name(out, removal.service());
+        event(out, removal.event());
+    }
+
+    static InstanceRecords.Removal removal(ByteReader in, long shiftMillis) {
+        return new InstanceRecords.Removal(NamingFields.name(in), event(in, shiftMillis));
     }
 
     static void contact(ByteWriter out, InstanceRecords.Contact contact) {

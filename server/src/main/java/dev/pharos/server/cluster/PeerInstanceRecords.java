@@ -8,6 +8,7 @@ import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.codec.NamingFields;
+import dev.pharos.server.spi.AddressFilter;
 import dev.pharos.server.spi.InstanceEvent;
 import dev.pharos.server.spi.InstanceRecords;
 import dev.pharos.server.spi.NodeRuntime;
@@ -31,11 +32,12 @@ public final class PeerInstanceRecords implements InstanceRecords {
     private static final Duration EVENTS_TIMEOUT = Duration.ofSeconds(2);
 
     /** Shorter, because a list of instances waits for it. */
-    private static final Duration CONTACTS_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration LIST_TIMEOUT = Duration.ofSeconds(1);
 
     // Numbers of the queries. Another format needs another number.
     private static final int EVENTS = 1;
     private static final int CONTACTS = 2;
+    private static final int REMOVALS = 3;
 
     private final NodeRuntime runtime;
     private final PeerLink link;
@@ -66,14 +68,16 @@ public final class PeerInstanceRecords implements InstanceRecords {
     private static CompletionStage<byte[]> answer(
             NodeRuntime runtime, InstanceRecords here, ByteReader in) {
         int query = in.int8();
-        ServiceName service = NamingFields.name(in);
         return switch (query) {
             case EVENTS ->
-                    here.events(service)
+                    here.events(NamingFields.name(in))
                             .thenApply(all -> answer(runtime, all, InstanceRecordFields::event));
             case CONTACTS ->
-                    here.contacts(service, in.each(InstanceRecordFields::address))
+                    here.contacts(NamingFields.name(in), in.each(InstanceRecordFields::address))
                             .thenApply(all -> answer(runtime, all, InstanceRecordFields::contact));
+            case REMOVALS ->
+                    here.removals(new AddressFilter(in.text()))
+                            .thenApply(all -> answer(runtime, all, InstanceRecordFields::removal));
             default -> throw in.broken("the unknown query " + query);
         };
     }
@@ -92,11 +96,19 @@ public final class PeerInstanceRecords implements InstanceRecords {
     }
 
     @Override
+    public CompletionStage<List<Removal>> removals(AddressFilter filter) {
+        ByteWriter query = new ByteWriter();
+        query.int8(REMOVALS);
+        query.text(filter.wanted());
+        return ask(query, LIST_TIMEOUT, InstanceRecordFields::removal);
+    }
+
+    @Override
     public CompletionStage<List<Contact>> contacts(
             ServiceName service, List<Instance.Address> addresses) {
         ByteWriter query = query(CONTACTS, service);
         query.each(addresses, InstanceRecordFields::address);
-        return ask(query, CONTACTS_TIMEOUT, InstanceRecordFields::contact);
+        return ask(query, LIST_TIMEOUT, InstanceRecordFields::contact);
     }
 
     private static ByteWriter query(int number, ServiceName service) {

@@ -13,6 +13,9 @@ import java.util.concurrent.CompletionStage;
  * <p>Fails: every stage, if the node does not answer. Thread: any; never blocks.
  */
 public interface InstanceRecords {
+    /** Most removals that a node returns. */
+    int REMOVALS_MAX = 1_000;
+
     /**
      * Last heartbeat or health check of an instance.
      *
@@ -22,8 +25,14 @@ public interface InstanceRecords {
     record Contact(
             Instance.Address address, Optional<Long> atMillis, Optional<Prober.Outcome> check) {}
 
+    /** Removal of an instance that has not registered again. */
+    record Removal(ServiceName service, InstanceEvent event) {}
+
     /** Returns the latest events of a service, oldest first; also if the service is gone. */
     CompletionStage<List<InstanceEvent>> events(ServiceName service);
+
+    /** Returns the removals at an address, in all services. Limit: {@link #REMOVALS_MAX}. */
+    CompletionStage<List<Removal>> removals(AddressFilter filter);
 
     /** Returns the contacts of those instances that send heartbeats, or that this node checks. */
     CompletionStage<List<Contact>> contacts(ServiceName service, List<Instance.Address> addresses);

@@ -1,13 +1,19 @@
 package dev.pharos.server.state;
 
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.server.spi.AddressFilter;
 import dev.pharos.server.spi.EventReason;
 import dev.pharos.server.spi.InstanceEvent;
+import dev.pharos.server.spi.InstanceRecords.Removal;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.Set;
 
 /**
  * Latest events of services, in memory. They stay when their service is gone, until the space is
@@ -62,6 +68,25 @@ final class EventLog {
     List<InstanceEvent> of(ServiceName service) {
         Deque<InstanceEvent> events = services.get(service);
         return events == null ? List.of() : List.copyOf(events);
+    }
+
+    /** Returns the removals that are the last event of their instance; latest services first. */
+    List<Removal> removals(AddressFilter filter, int limit) {
+        List<Removal> found = new ArrayList<>();
+        for (var service : services.reversed().entrySet()) {
+            Set<Instance.Address> seen = new HashSet<>();
+            for (InstanceEvent event : service.getValue().reversed()) {
+                if (filter.test(event.address())
+                        && seen.add(event.address())
+                        && event.kind() == InstanceEvent.Kind.REMOVED) {
+                    found.add(new Removal(service.getKey(), event));
+                    if (found.size() == limit) {
+                        return found;
+                    }
+                }
+            }
+        }
+        return found;
     }
 
     private static long bytes(ServiceName service) {

@@ -10,11 +10,13 @@ import dev.pharos.core.naming.InstanceList;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.core.naming.ServiceView;
+import dev.pharos.server.spi.AddressFilter;
 import dev.pharos.server.spi.EventReason;
 import dev.pharos.server.spi.EventReason.Plain;
 import dev.pharos.server.spi.InstanceEvent;
 import dev.pharos.server.spi.InstanceEvent.Kind;
 import dev.pharos.server.spi.InstanceRecords;
+import dev.pharos.server.spi.InstanceRecords.Removal;
 import dev.pharos.server.spi.LastChecks;
 import dev.pharos.server.spi.NodeRuntime;
 import java.util.ArrayList;
@@ -63,6 +65,17 @@ final class EventRecorder {
     List<InstanceEvent> events(ServiceName service) {
         long offset = wallOffsetMillis();
         return log.of(service).stream().map(event -> event.at(event.atMillis() + offset)).toList();
+    }
+
+    List<Removal> removals(AddressFilter filter) {
+        long offset = wallOffsetMillis();
+        return log.removals(filter, InstanceRecords.REMOVALS_MAX).stream()
+                .map(
+                        one ->
+                                new Removal(
+                                        one.service(),
+                                        one.event().at(one.event().atMillis() + offset)))
+                .toList();
     }
 
     List<InstanceRecords.Contact> contacts(ServiceName service, List<Instance.Address> addresses) {

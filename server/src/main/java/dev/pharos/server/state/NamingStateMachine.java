@@ -29,6 +29,7 @@ import dev.pharos.core.replication.StateMerge;
 import dev.pharos.core.replication.VersionVector;
 import dev.pharos.core.replication.WriteId;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.spi.AddressFilter;
 import dev.pharos.server.spi.CatchUpStatus;
 import dev.pharos.server.spi.EncodedValue;
 import dev.pharos.server.spi.EphemeralState;
@@ -270,6 +271,11 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
     @Override
     public CompletionStage<List<InstanceEvent>> events(ServiceName service) {
         return queue.post(() -> recorder.events(service));
+    }
+
+    @Override
+    public CompletionStage<List<Removal>> removals(AddressFilter filter) {
+        return queue.post(() -> recorder.removals(filter));
     }
 
     @Override

@@ -118,6 +118,17 @@ final class ServiceCliTest {
     }
 
     @Test
+    void findsAnInstanceThatIsGone() throws IOException {
+        registerAndRemove("stock", "127.0.1.5");
+        Result result = run("find", "127.0.1.5");
+
+        assertThat(result.out())
+                .containsPattern("past +DEFAULT_GROUP +stock +127.0.1.5:80 +\\S+Z +request from");
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(run("find", "127.0.1.6").err()).contains("no event tells of one");
+    }
+
+    @Test
     void filtersAndSortsServicesBeforeItPagesThem() throws IOException {
         assertThat(listed("service", "serviceName", Map.of("sort", "name")))
                 .containsExactly("carts", "orders", "Zones");

@@ -5,6 +5,7 @@ import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
 import static dev.pharos.server.api.endpoint.Field.text;
 import static dev.pharos.server.api.naming.NamingParams.ADDRESS;
+import static dev.pharos.server.api.naming.NamingParams.ADDRESS_FILTER;
 import static dev.pharos.server.api.naming.NamingParams.CLUSTER;
 import static dev.pharos.server.api.naming.NamingParams.SERVICE;
 import static java.util.Objects.requireNonNull;
@@ -25,7 +26,6 @@ import dev.pharos.server.api.json.InstanceJson;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.NameExpression;
 import dev.pharos.server.api.json.NamingJson;
-import dev.pharos.server.api.naming.AddressFilter;
 import dev.pharos.server.api.naming.EventJson;
 import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.response.Results;
@@ -130,7 +130,7 @@ public record ConsoleServiceEndpoints(
                                 PAGE,
                                 SERVICE,
                                 CLUSTER,
-                                AddressFilter.OPTIONAL,
+                                ADDRESS_FILTER,
                                 STATE,
                                 INSTANCE_ORDER,
                                 DESCENDING)
@@ -284,7 +284,7 @@ public record ConsoleServiceEndpoints(
                                 one ->
                                         one.cluster().equals(cluster.name())
                                                 && hasState(request, one))
-                        .filter(one -> request.get(AddressFilter.OPTIONAL).test(one.address()))
+                        .filter(one -> request.get(ADDRESS_FILTER).test(one.address()))
                         .toList();
         List<Instance> byAddress =
                 sorted(sorted(found, Instance::port), one -> AddressOrder.key(one.ip()));

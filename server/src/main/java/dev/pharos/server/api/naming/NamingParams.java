@@ -17,6 +17,7 @@ import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.json.GroupedNames;
 import dev.pharos.server.api.json.MetadataParser;
 import dev.pharos.server.api.json.NameExpression;
+import dev.pharos.server.spi.AddressFilter;
 import java.util.Collections;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -69,6 +70,15 @@ public final class NamingParams {
 
     public static final Param<Instance.Address> ADDRESS =
             Param.of(IP, PORT, CLUSTER.in(NAMING_V1, CLUSTER_V1), Instance.Address::new);
+
+    private static final String ABOUT_FILTER =
+            "IP, IP:port, or the beginning of an IP up to a dot or colon";
+
+    public static final Param<AddressFilter> ADDRESS_FILTER =
+            text("address").about(ABOUT_FILTER).or("").map(AddressFilter::new);
+
+    static final Param<AddressFilter> SEARCHED_ADDRESS =
+            text("address").about(ABOUT_FILTER).required().map(AddressFilter::new);
 
     static final Param<NavigableMap<String, String>> METADATA =
             metadata().or(Collections.emptyNavigableMap());

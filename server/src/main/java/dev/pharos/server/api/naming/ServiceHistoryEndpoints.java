@@ -4,6 +4,8 @@ import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
 import static dev.pharos.server.api.endpoint.Field.text;
+import static dev.pharos.server.api.naming.NamingParams.ADDRESS_FILTER;
+import static dev.pharos.server.api.naming.NamingParams.SEARCHED_ADDRESS;
 
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
@@ -19,11 +21,17 @@ import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.service.naming.ServiceHistoryService;
+import dev.pharos.server.service.naming.ServiceHistoryService.Gone;
+import dev.pharos.server.service.naming.ServiceHistoryService.GoneInstances;
+import dev.pharos.server.spi.AddressFilter;
 import dev.pharos.server.spi.EncodedValue;
 import dev.pharos.server.spi.InstanceEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Where an instance is, and why it has gone: the search by address, and the events of a service.
@@ -45,6 +53,9 @@ public record ServiceHistoryEndpoints(
                     .optional();
     private static final Param<Boolean> OLDEST_FIRST = text("oldestFirst").flag().or(false);
 
+    /** Most instances that are gone in the answer of a search. */
+    private static final int GONE_MAX = 100;
+
     private record Found(ServiceName service, Instance instance) {}
 
     @Override
@@ -52,11 +63,11 @@ public record ServiceHistoryEndpoints(
         return List.of(
                 get(USER, "Lists what has happened to the instances of a service, and why")
                         .at("/v3/admin/ns/service/history", "/v3/console/ns/service/history")
-                        .takes(SERVICE, AddressFilter.OPTIONAL, KIND, OLDEST_FIRST, PAGE)
+                        .takes(SERVICE, ADDRESS_FILTER, KIND, OLDEST_FIRST, PAGE)
                         .blocking(this::history),
-                get(USER, "Finds the instances at an address, in all services and namespaces")
+                get(USER, "Finds the instances that are or were at an address, in all namespaces")
                         .at("/v3/admin/ns/instance/search", "/v3/console/ns/instance/search")
-                        .takes(AddressFilter.REQUIRED, PAGE)
+                        .takes(SEARCHED_ADDRESS, PAGE)
                         .blocking(this::search));
     }
 
@@ -68,10 +79,7 @@ public record ServiceHistoryEndpoints(
                         .join();
         List<ServiceHistoryService.Entry> found =
                 history.entries().stream()
-                        .filter(
-                                one ->
-                                        request.get(AddressFilter.OPTIONAL)
-                                                .test(one.event().address()))
+                        .filter(one -> request.get(ADDRESS_FILTER).test(one.event().address()))
                         .filter(
                                 one ->
                                         request.get(KIND)
@@ -88,7 +96,7 @@ public record ServiceHistoryEndpoints(
     }
 
     private HttpResponse search(Request request) {
-        AddressFilter filter = request.get(AddressFilter.REQUIRED);
+        AddressFilter filter = request.get(SEARCHED_ADDRESS);
         List<Found> found = new ArrayList<>();
         for (EncodedValue<ServiceView> view : catalog.services(request.caller())) {
             for (Instance instance : view.value().instances()) {
@@ -97,14 +105,47 @@ public record ServiceHistoryEndpoints(
                 }
             }
         }
-        return Results.page(Page.of(found, request.get(PAGE)), ServiceHistoryEndpoints::write);
+        GoneInstances removed =
+                histories.gone(request.caller(), filter).toCompletableFuture().join();
+        // Another node may not have heard yet that an instance is back.
+        Set<Map.Entry<ServiceName, Instance.Address>> present =
+                found.stream()
+                        .map(one -> Map.entry(one.service(), one.instance().address()))
+                        .collect(Collectors.toSet());
+        List<Gone> gone =
+                removed.all().stream()
+                        .filter(
+                                one ->
+                                        !present.contains(
+                                                Map.entry(
+                                                        one.service(),
+                                                        one.removal().event().address())))
+                        .toList();
+        return Results.object(
+                json -> {
+                    Results.pageMembers(
+                            json,
+                            Page.of(found, request.get(PAGE)),
+                            ServiceHistoryEndpoints::write);
+                    json.objects("gone", gone.stream().limit(GONE_MAX).toList(), this::writeGone)
+                            .flag("goneTruncated", removed.isTruncated() || gone.size() > GONE_MAX)
+                            .texts("silentNodes", removed.silentNodes());
+                });
+    }
+
+    private void writeGone(JsonWriter json, Gone gone) {
+        new EventJson(histories::nameOf).write(writeName(json, gone.service()), gone.removal());
+    }
+
+    private static JsonWriter writeName(JsonWriter json, ServiceName service) {
+        return json.text("namespaceId", service.namespace().id())
+                .text("groupName", service.group())
+                .text("serviceName", service.name());
     }
 
     private static void write(JsonWriter json, Found found) {
         Instance instance = found.instance();
-        json.text("namespaceId", found.service().namespace().id())
-                .text("groupName", found.service().group())
-                .text("serviceName", found.service().name())
+        writeName(json, found.service())
                 .text("ip", instance.ip())
                 .number("port", instance.port())
                 .text("clusterName", instance.cluster())

@@ -1,15 +1,20 @@
 package dev.pharos.server.service.naming;
 
+import dev.pharos.core.access.Action;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.spi.AddressFilter;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.InstanceEvent;
 import dev.pharos.server.spi.InstanceRecords;
+import dev.pharos.server.spi.InstanceRecords.Removal;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,8 +47,24 @@ public final class ServiceHistoryService {
      */
     public record History(List<Entry> entries, List<String> silentNodes) {}
 
+    /** Instance that is gone, with the best account of its removal. */
+    public record Gone(ServiceName service, Entry removal) {}
+
+    /**
+     * Instances that were at an address, latest removal first.
+     *
+     * @param isTruncated whether a node may know more than it has returned
+     */
+    public record GoneInstances(List<Gone> all, boolean isTruncated, List<String> silentNodes) {}
+
+    private record Place(ServiceName service, Instance.Address address) {}
+
     /** {@code items} are absent if the node did not answer. */
-    private record Answer<T>(String node, Optional<List<T>> items) {}
+    private record Answer<T>(String node, Optional<List<T>> items) {
+        List<T> known() {
+            return items.orElse(List.of());
+        }
+    }
 
     public ServiceHistoryService(
             AccessControl access,
@@ -63,16 +84,47 @@ public final class ServiceHistoryService {
 
     private static History merge(List<Answer<InstanceEvent>> answers) {
         List<Entry> all = new ArrayList<>();
-        List<String> silent = new ArrayList<>();
         for (Answer<InstanceEvent> answer : answers) {
-            answer.items()
-                    .ifPresentOrElse(
-                            events ->
-                                    events.forEach(
-                                            event -> all.add(new Entry(event, answer.node()))),
-                            () -> silent.add(answer.node()));
+            answer.known().forEach(event -> all.add(new Entry(event, answer.node())));
         }
-        return new History(EventMerge.of(all), silent);
+        return new History(EventMerge.of(all), silentNodes(answers));
+    }
+
+    /** Returns the instances that were at an address, in the services that the caller may read. */
+    public CompletionStage<GoneInstances> gone(Caller caller, AddressFilter filter) {
+        return askAll(records -> records.removals(filter))
+                .thenApply(answers -> gone(caller, answers));
+    }
+
+    private GoneInstances gone(Caller caller, List<Answer<Removal>> answers) {
+        Map<Place, List<Entry>> accounts = new LinkedHashMap<>();
+        for (Answer<Removal> answer : answers) {
+            for (Removal one : answer.known()) {
+                accounts.computeIfAbsent(
+                                new Place(one.service(), one.event().address()),
+                                _ -> new ArrayList<>())
+                        .add(new Entry(one.event(), answer.node()));
+            }
+        }
+        List<Gone> all = new ArrayList<>();
+        accounts.forEach(
+                (place, entries) -> {
+                    if (access.permits(caller, Action.READ, Resource.of(place.service()))) {
+                        all.add(new Gone(place.service(), EventMerge.of(entries).getLast()));
+                    }
+                });
+        all.sort(Comparator.comparingLong(one -> -one.removal().event().atMillis()));
+        boolean isTruncated =
+                answers.stream()
+                        .anyMatch(answer -> answer.known().size() >= InstanceRecords.REMOVALS_MAX);
+        return new GoneInstances(all, isTruncated, silentNodes(answers));
+    }
+
+    private static List<String> silentNodes(List<? extends Answer<?>> answers) {
+        return answers.stream()
+                .filter(answer -> answer.items().isEmpty())
+                .map(Answer::node)
+                .toList();
     }
 
     /** Returns the latest heartbeat or check of those instances that have one at any node. */
@@ -87,8 +139,7 @@ public final class ServiceHistoryService {
                 .thenApply(
                         answers ->
                                 answers.stream()
-                                        .flatMap(
-                                                answer -> answer.items().orElse(List.of()).stream())
+                                        .flatMap(answer -> answer.known().stream())
                                         .collect(
                                                 Collectors.toMap(
                                                         InstanceRecords.Contact::address,

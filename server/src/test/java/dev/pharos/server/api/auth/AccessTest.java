@@ -127,14 +127,21 @@ final class AccessTest {
                     "serviceName=s&ip=127.0.0.1&port=80&namespaceId=" + namespace,
                     "accessToken",
                     admin);
+            String gone =
+                    "?serviceName=gone-"
+                            + namespace
+                            + "&ip=127.0.0.1&port=80&namespaceId="
+                            + namespace;
+            node.ask("POST", "/v1/ns/instance" + gone, "", "accessToken", admin);
+            node.ask("DELETE", "/v1/ns/instance" + gone, "", "accessToken", admin);
         }
         String search = "/v3/admin/ns/instance/search?address=127.0.0.1:80";
         String user = node.user(admin, "ann", "open:*:*", "r");
 
         assertThat(node.ask("GET", search, "", "accessToken", admin).body())
-                .contains("open", "closed");
+                .contains("\"open", "\"closed", "gone-closed");
         assertThat(node.ask("GET", search, "", "accessToken", user).body())
-                .contains("open")
+                .contains("open", "gone-open")
                 .doesNotContain("closed");
     }
 

@@ -319,6 +319,58 @@ final class ServiceHistoryTest {
         assertThat(found.apply("%5B::1%5D:80")).containsExactly("::1");
     }
 
+    @Test
+    void findsWhyTheInstancesOfAnAddressAreGone() {
+        ServiceName carts = new ServiceName(Namespace.PUBLIC, "shop", "carts");
+        done(
+                b.instances.register(
+                        SCRIPT, carts, CONNECTION, List.of(Instance.at(carts, ONE.ip(), 81))));
+        b.instances.disconnect(CONNECTION, false);
+        pass(1);
+        for (Instance one :
+                List.of(
+                        ONE,
+                        Instance.at(ORDERS, ONE.ip(), 82),
+                        Instance.at(ORDERS, "127.0.1.10", 80))) {
+            done(a.instances.register(SCRIPT, ORDERS, one));
+            done(b.instances.deregister(OPERATOR, ORDERS, one.ip(), one.port(), true));
+        }
+        done(a.instances.register(SCRIPT, ORDERS, ONE));
+        links.drop(c.id);
+
+        JsonObject found = get("instance/search?address=" + ONE.ip());
+        assertThat(found.objects("pageItems")).hasSize(1);
+        assertThat(found.objects("gone"))
+                .extracting(
+                        one ->
+                                String.join(
+                                        " ",
+                                        one.text("serviceName", ""),
+                                        one.text("port", ""),
+                                        one.text("time", ""),
+                                        one.object("reason").orElseThrow().text("message", "")))
+                .containsExactly(
+                        "orders 82 1000 " + BY_OPERATOR, "carts 81 0 its connection c1 ended");
+        assertThat(found.texts("silentNodes")).containsExactly("127.0.0.1:8852");
+    }
+
+    @Test
+    void saysThatASearchLeavesOutInstancesThatAreGone() {
+        done(
+                a.instances.register(
+                        SCRIPT,
+                        ORDERS,
+                        CONNECTION,
+                        IntStream.rangeClosed(1, 101)
+                                .mapToObj(port -> Instance.at(ORDERS, ONE.ip(), port))
+                                .toList()));
+        a.instances.disconnect(CONNECTION, false);
+
+        JsonObject found = get("instance/search?address=127.0.1.");
+        assertThat(found.objects("gone")).hasSize(100);
+        assertThat(found.text("goneTruncated", "")).isEqualTo("true");
+    }
+
     private Node ownerOf(Instance instance) {
         NodeId owner =
                 new RendezvousHash(List.of(a.id, b.id, c.id))
@@ -376,13 +428,11 @@ final class ServiceHistoryTest {
     }
 
     private JsonObject answer(String filter) {
-        HttpCall call =
-                HttpCall.of(
-                        "GET",
-                        "/nacos/v3/admin/ns/service/history?serviceName=orders&oldestFirst=true"
-                                + filter,
-                        Map.of(),
-                        new byte[0]);
+        return get("service/history?serviceName=orders&oldestFirst=true" + filter);
+    }
+
+    private JsonObject get(String path) {
+        HttpCall call = HttpCall.of("GET", "/nacos/v3/admin/ns/" + path, Map.of(), new byte[0]);
         byte[] body =
                 EndpointCalls.serve(new ServiceHistoryEndpoints(histories, a.catalog), call)
                         .join()

@@ -1,9 +1,6 @@
-package dev.pharos.server.api.naming;
-
-import static dev.pharos.server.api.endpoint.Field.text;
+package dev.pharos.server.spi;
 
 import dev.pharos.core.naming.Instance;
-import dev.pharos.server.api.endpoint.Param;
 import java.util.function.Predicate;
 
 /**
@@ -13,14 +10,6 @@ import java.util.function.Predicate;
  *     colon; empty for all
  */
 public record AddressFilter(String wanted) implements Predicate<Instance.Address> {
-    private static final String ABOUT =
-            "IP, IP:port, or the beginning of an IP up to a dot or colon";
-
-    public static final Param<AddressFilter> OPTIONAL =
-            text("address").about(ABOUT).or("").map(AddressFilter::new);
-    static final Param<AddressFilter> REQUIRED =
-            text("address").about(ABOUT).required().map(AddressFilter::new);
-
     public AddressFilter {
         wanted = withoutBrackets(wanted);
     }
@@ -30,6 +19,10 @@ public record AddressFilter(String wanted) implements Predicate<Instance.Address
         String ip = withoutBrackets(address.ip());
         if (wanted.isEmpty() || wanted.equalsIgnoreCase(ip)) {
             return true;
+        }
+        // Decides most addresses without a new string, as the search of events tests all of them.
+        if (!wanted.regionMatches(true, 0, ip, 0, Math.min(wanted.length(), ip.length()))) {
+            return false;
         }
         String whole = ip + ":" + address.port();
         boolean isBeginning = wanted.endsWith(".") || wanted.endsWith(":");
