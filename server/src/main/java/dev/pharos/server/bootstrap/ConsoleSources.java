@@ -21,6 +21,7 @@ import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.config.ConfigListService;
 import dev.pharos.server.service.config.ConfigVersionService;
 import dev.pharos.server.service.naming.InstanceCheckService;
+import dev.pharos.server.service.naming.NodeAddresses;
 import dev.pharos.server.service.naming.ServiceHistoryService;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.ClientDirectory;
@@ -48,6 +49,7 @@ record ConsoleSources(
         Watched watched,
         InstanceCheckService checks,
         Function<AccessControl, ServiceHistoryService> histories,
+        NodeAddresses nodeAddresses,
         PushHistory pushes,
         ChangeStreams changes) {
     /** Parts of the node whose changes consoles see. */
@@ -99,12 +101,16 @@ record ConsoleSources(
                 link.map(nodes -> PeerInstanceRecords.open(runtime, nodes, here)).orElse(_ -> here);
         ConfigStateMachine configs = state.configs();
         PushMeter meter = watched.pushes();
+        NodeAddresses addresses = new NodeAddresses(runtime, watched.cluster());
         return new ConsoleSources(
                 configs,
                 watched,
                 new InstanceCheckService(
                         state.naming(), new SocketProber(runtime, allowed), allowed),
-                access -> new ServiceHistoryService(access, watched.cluster(), here, peers),
+                access ->
+                        new ServiceHistoryService(
+                                access, watched.cluster(), addresses, here, peers),
+                addresses,
                 new PushHistory(
                         runtime,
                         () -> new PushHistory.Totals(meter.arrived(), meter.missing().sum())),

@@ -187,6 +187,7 @@ public final class NodeAssembly implements AutoCloseable {
                     .start();
             udpSubscriptions.start();
             info.console().pushes().start();
+            info.console().nodeAddresses().start();
             start(grpc, ports);
             closing.push(() -> http.drain(DRAIN));
             http.start(ports.httpSocket(), ListenPorts.KEY, httpTls);

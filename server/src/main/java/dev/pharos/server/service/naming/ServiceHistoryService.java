@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 public final class ServiceHistoryService {
     private final AccessControl access;
     private final ClusterView view;
+    private final NodeAddresses nodeAddresses;
     private final InstanceRecords here;
     private final Function<NodeId, InstanceRecords> peers;
 
@@ -69,10 +70,12 @@ public final class ServiceHistoryService {
     public ServiceHistoryService(
             AccessControl access,
             ClusterView view,
+            NodeAddresses nodeAddresses,
             InstanceRecords here,
             Function<NodeId, InstanceRecords> peers) {
         this.access = access;
         this.view = view;
+        this.nodeAddresses = nodeAddresses;
         this.here = here;
         this.peers = peers;
     }
@@ -147,9 +150,9 @@ public final class ServiceHistoryService {
                                                         latest)));
     }
 
-    /** Returns the address of a node, or its id if it is no longer a member. */
+    /** Returns the last known address of a node, or else its id. */
     public String nameOf(NodeId node) {
-        return view.now().find(node).map(known -> known.address().toString()).orElse(node.value());
+        return nodeAddresses.nameOf(node);
     }
 
     private <T> CompletionStage<List<Answer<T>>> askAll(

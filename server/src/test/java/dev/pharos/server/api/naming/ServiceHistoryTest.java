@@ -36,6 +36,7 @@ import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.NamingWriter;
+import dev.pharos.server.service.naming.NodeAddresses;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.service.naming.ServiceHistoryService;
 import dev.pharos.server.spi.Caller;
@@ -77,7 +78,12 @@ final class ServiceHistoryTest {
     private final Node b = new Node("b", Duration.ofHours(1));
     private final Node c = new Node("c", Duration.ofMinutes(-5));
     private final ServiceHistoryService histories =
-            new ServiceHistoryService(access, ScriptedView.lost(), a.state, a.peers);
+            new ServiceHistoryService(
+                    access,
+                    ScriptedView.lost(),
+                    new NodeAddresses(a.runtime, ScriptedView.lost()),
+                    a.state,
+                    a.peers);
 
     private final class Node implements CommitHandler {
         final NodeId id;

@@ -1,0 +1,47 @@
+package dev.pharos.server.service.naming;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.spi.ClusterView;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.NodeRuntime;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Last known addresses of the nodes that this one has seen since its start. Events outlive the
+ * membership of the nodes that they name, and the view of the cluster forgets those.
+ *
+ * <p>Thread: any.
+ */
+public final class NodeAddresses {
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    private final NodeRuntime runtime;
+    private final ClusterView view;
+    private final Map<NodeId, NodeAddress> seen = new ConcurrentHashMap<>();
+
+    public NodeAddresses(NodeRuntime runtime, ClusterView view) {
+        this.runtime = runtime;
+        this.view = view;
+    }
+
+    /** Notes the members now and then, because the view tells nobody of a change. */
+    public void start() {
+        for (ClusterView.Node node : view.now().nodes()) {
+            node.id().ifPresent(id -> seen.put(id, node.address()));
+        }
+        runtime.after(INTERVAL, runtime.tasks(), this::start);
+    }
+
+    /** Returns the address of a node, or its id if this node has never seen it. */
+    String nameOf(NodeId node) {
+        return view.now()
+                .find(node)
+                .map(ClusterView.Node::address)
+                .or(() -> Optional.ofNullable(seen.get(node)))
+                .map(NodeAddress::toString)
+                .orElse(node.value());
+    }
+}
