@@ -12,8 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adapts the election timeout to what the member sees. Pre-vote still asks whether the other
- * members miss the leader too, so a leader that they hear stays. The random part of the timeout
- * also stays, so that two members seldom ask for votes at the same moment.
+ * members miss the leader too, so a leader that they hear stays.
  *
  * <ul>
  *   <li>It is shorter when the connection to the leader breaks, as it does at once when the

@@ -57,6 +57,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
     private final DirectAppend appends;
     private final Executor votes;
     private final CommitNotifier notifier = new CommitNotifier(this::sendNotice);
+    private final PreVoteTieBreak tieBreak;
     private final AtomicInteger waiting = new AtomicInteger();
     private volatile @Nullable Served served;
     private volatile long heardMillis;
@@ -88,6 +89,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
         this.link = link;
         this.appends = new DirectAppend(runtime.loop("raft"));
         this.votes = runtime.loop("vote");
+        this.tieBreak = new PreVoteTieBreak(runtime::steadyMillis);
         this.heardMillis = runtime.steadyMillis();
         this.sentMillis = heardMillis;
         link.handle(PeerLink.Topic.RAFT, this);
@@ -140,6 +142,9 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
 
     @Override
     public CompletionStage<Message> send(String peer, Message request, Duration timeout) {
+        if (request instanceof RequestVoteRequest vote && vote.getPreVote()) {
+            return askPreVote(peer, vote, timeout);
+        }
         if (!(request instanceof AppendEntriesRequest append)) {
             return ask(peer, request, timeout);
         }
@@ -155,6 +160,40 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
                             }
                             return answer;
                         });
+    }
+
+    private CompletionStage<Message> askPreVote(
+            String peer, RequestVoteRequest vote, Duration timeout) {
+        if (!tieBreak.tryStand(vote)) {
+            return CompletableFuture.completedStage(refusal(vote.getTerm() - 1));
+        }
+        return ask(peer, vote, timeout)
+                .thenApply(
+                        answer -> {
+                            if (!isGranted(answer)) {
+                                tieBreak.stopStanding();
+                            }
+                            return answer;
+                        });
+    }
+
+    private Message answerPreVote(Served now, RequestVoteRequest vote) {
+        if (!tieBreak.tryYield(vote)) {
+            return refusal(now.votes.getTerm());
+        }
+        Message answer = now.answerPreVote(vote);
+        if (!isGranted(answer)) {
+            tieBreak.stopYielding();
+        }
+        return answer;
+    }
+
+    private static Message refusal(long term) {
+        return RequestVoteResponse.newBuilder().setTerm(term).setGranted(false).build();
+    }
+
+    private static boolean isGranted(Message answer) {
+        return answer instanceof RequestVoteResponse response && response.getGranted();
     }
 
     private CompletionStage<Message> ask(String peer, Message request, Duration timeout) {
@@ -266,7 +305,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
             case RequestVoteRequest vote ->
                     Optional.of(
                             vote.getPreVote()
-                                    ? served.answerPreVote(vote)
+                                    ? answerPreVote(served, vote)
                                     : node.handleRequestVoteRequest(vote));
             case TimeoutNowRequest now ->
                     Optional.ofNullable(

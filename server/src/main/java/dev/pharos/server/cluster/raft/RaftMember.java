@@ -57,7 +57,7 @@ public final class RaftMember implements AutoCloseable {
 
     private final LibraryNode node;
     private final RaftStorageFactory raftStorageFactory;
-    private final Duration heartbeat;
+    private final RaftMemberSettings settings;
 
     /**
      * Components of a member besides its settings.
@@ -76,10 +76,10 @@ public final class RaftMember implements AutoCloseable {
             VoteStorage.Listener votes) {}
 
     private RaftMember(
-            LibraryNode node, RaftStorageFactory raftStorageFactory, Duration heartbeat) {
+            LibraryNode node, RaftStorageFactory raftStorageFactory, RaftMemberSettings settings) {
         this.node = node;
         this.raftStorageFactory = raftStorageFactory;
-        this.heartbeat = heartbeat;
+        this.settings = settings;
     }
 
     /**
@@ -103,10 +103,7 @@ public final class RaftMember implements AutoCloseable {
         PeerId self = peer(settings.self());
         NodeManager.getInstance().addAddress(self.getEndpoint());
         RaftMember member =
-                new RaftMember(
-                        new LibraryNode(GROUP, self),
-                        raftStorageFactory,
-                        settings.electionTimeout().dividedBy(HEARTBEATS));
+                new RaftMember(new LibraryNode(GROUP, self), raftStorageFactory, settings);
         try {
             member.init(options);
             if (member.voters().size() > 1) { // a group of one has committed its whole log
@@ -212,10 +209,19 @@ public final class RaftMember implements AutoCloseable {
 
     /**
      * Sets how long a leader may be silent from now on before this member asks for votes. The
-     * interval of its own heartbeats does not grow, as others may have a shorter timeout. Blocks.
+     * random delay shrinks with that time. The interval of its own heartbeats does not grow, as
+     * others may have a shorter timeout. Blocks.
      */
     public void expectLeader(Duration within) {
-        long heartbeats = Math.max(HEARTBEATS, within.dividedBy(heartbeat));
+        Duration usual = settings.electionTimeout();
+        long heartbeats = Math.max(HEARTBEATS, within.dividedBy(usual.dividedBy(HEARTBEATS)));
+        long delayMillis = settings.electionDelayMax().toMillis();
+        node.getRaftOptions()
+                .setMaxElectionDelayMs(
+                        Math.toIntExact(
+                                Math.min(
+                                        delayMillis,
+                                        delayMillis * within.toMillis() / usual.toMillis())));
         node.getRaftOptions().setElectionHeartbeatFactor(Math.toIntExact(heartbeats));
         node.resetElectionTimeoutMs(Math.toIntExact(within.toMillis()));
     }
