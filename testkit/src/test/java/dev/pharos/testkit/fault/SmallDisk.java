@@ -2,13 +2,12 @@ package dev.pharos.testkit.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -89,17 +88,14 @@ public record SmallDisk(Path folder) implements AutoCloseable {
 
     @Override
     public void close() {
-        // A process that has just ended, or was just started elsewhere, may still have a file open.
-        await().pollDelay(Duration.ZERO).until(this::unmount);
-    }
-
-    private boolean unmount() throws IOException {
-        while (isMounted(folder)) {
-            if (run("umount", folder.toString()) != 0) {
-                return false;
+        try {
+            while (isMounted(folder)) {
+                // Lazily: a process that has just ended, or was just started elsewhere, may use it.
+                assertThat(run("umount", "--lazy", folder.toString())).isZero();
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return true;
     }
 
     private static int run(String... words) throws IOException {

@@ -64,8 +64,7 @@ enum FaultKind {
     /**
      * Makes the fault. Unless its name says otherwise, it hits the leader as often as a follower.
      */
-    void inject(FaultCluster cluster, Random random) throws IOException {
-        int leader = cluster.leader();
+    void inject(FaultCluster cluster, int leader, Random random) throws IOException {
         int follower = (leader + 1 + random.nextInt(FaultCluster.SIZE - 1)) % FaultCluster.SIZE;
         int victim = random.nextBoolean() ? leader : follower;
         int next = (victim + 1) % FaultCluster.SIZE;

@@ -93,7 +93,9 @@ final class FaultRun implements AutoCloseable {
                                 subscription.move();
                             },
                             Thread::startVirtualThread);
-            fault.inject(cluster, random);
+            int leader = cluster.leader();
+            writers.beginFault();
+            fault.inject(cluster, leader, random);
             if (fault == FaultKind.REWIND_DATABASE) {
                 acceptLossIfHeld();
             }

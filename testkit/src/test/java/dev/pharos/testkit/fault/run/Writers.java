@@ -8,7 +8,6 @@ import dev.pharos.testkit.golden.json.JsonValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +37,8 @@ final class Writers {
     private final ConcurrentNavigableMap<Long, String> configs = new ConcurrentSkipListMap<>();
     private final ConcurrentNavigableMap<Long, String> instances = new ConcurrentSkipListMap<>();
     private final Queue<Promise.Violation> absences = new ConcurrentLinkedQueue<>();
+
+    private long faultNanos;
 
     /** Starts the clients; {@code name} is that of the round's group and service. */
     Writers(FaultCluster cluster, String name) {
@@ -121,14 +122,21 @@ final class Writers {
         return configs.size() + instances.size();
     }
 
-    /** Returns the longest time in which no node acknowledged a write of one of the two kinds. */
-    Duration longestOutage() {
-        return Duration.ofNanos(
-                Math.max(longestGap(configs.keySet()), longestGap(instances.keySet())));
+    void beginFault() {
+        faultNanos = System.nanoTime();
     }
 
-    private static long longestGap(Collection<Long> times) {
-        List<Long> all = List.copyOf(times);
+    /**
+     * Returns the longest time since the fault began in which no node acknowledged a write of one
+     * of the two kinds.
+     */
+    Duration longestOutage() {
+        return Duration.ofNanos(Math.max(longestGap(configs), longestGap(instances)));
+    }
+
+    private long longestGap(ConcurrentNavigableMap<Long, String> acknowledged) {
+        List<Long> all = new ArrayList<>(List.of(faultNanos));
+        all.addAll(acknowledged.tailMap(faultNanos).keySet());
         return IntStream.range(1, all.size())
                 .mapToLong(i -> all.get(i) - all.get(i - 1))
                 .max()
