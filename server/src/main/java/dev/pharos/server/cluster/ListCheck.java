@@ -173,8 +173,12 @@ record ListCheck(
                 .filter(port -> port != listed)
                 .map(
                         port ->
-                                "%s runs with the peer port %d, not %d; correct its entry, or stop it before the edit"
-                                        .formatted(seed.address(), port, listed));
+                                seed.address()
+                                        + " runs with the peer port "
+                                        + port
+                                        + ", not "
+                                        + listed
+                                        + "; correct its entry, or stop it first");
     }
 
     private Node staying(NodeId member) {

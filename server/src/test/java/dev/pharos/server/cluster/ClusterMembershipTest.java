@@ -422,12 +422,14 @@ final class ClusterMembershipTest {
         testCluster.wipe(2);
         testCluster.start(2, "d", testCluster.list(0, 1, 2));
 
+        String expected =
+                "127.0.0.1:3 JOINS in place of the former member at 127.0.0.1:3,"
+                        + " once it has caught up";
         await().untilAsserted(
                         () ->
                                 assertThat(preview(all.get(1), Optional.empty()))
                                         .filteredOn(line -> line.startsWith("127.0.0.1:3"))
-                                        .containsExactly(
-                                                "127.0.0.1:3 JOINS in place of the former member at 127.0.0.1:3, once it has caught up"));
+                                        .containsExactly(expected));
     }
 
     private static void awaitObstacle(TestNode node, FindingKind kind) {
