@@ -2,6 +2,7 @@ package dev.pharos.server.bootstrap;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.json.McpDocuments;
+import dev.pharos.server.api.node.NodeHealth;
 import dev.pharos.server.api.rpc.RpcAuthenticator;
 import dev.pharos.server.api.rpc.RpcDispatcher;
 import dev.pharos.server.api.udp.PushStatistics;
@@ -31,6 +32,19 @@ record ClientApis(
     /** Returns the reason why durable writes are refused now, if they are. */
     Optional<Fault> refusal() {
         return services.refusal().get().or(() -> info.view().now().refusal());
+    }
+
+    /** Returns the store that refuses writes while the other one takes them. */
+    Optional<NodeHealth.Part> refusedPart() {
+        if (services.database().isEmpty() || info.readiness().removedReason().isPresent()) {
+            return Optional.empty();
+        }
+        boolean byDatabase = services.database().get().refusal().isPresent();
+        boolean byLog =
+                services.servicesRefusal().get().or(() -> info.view().now().refusal()).isPresent();
+        return byDatabase == byLog
+                ? Optional.empty()
+                : Optional.of(byDatabase ? NodeHealth.Part.DATABASE : NodeHealth.Part.LOG);
     }
 
     RpcDispatcher payloads() {

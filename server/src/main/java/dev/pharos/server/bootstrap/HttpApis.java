@@ -118,6 +118,7 @@ final class HttpApis {
         this.health =
                 new NodeHealth(
                         apis::refusal,
+                        apis::refusedPart,
                         services.staleReason(),
                         info.readiness()::unreadyReason,
                         info.findings()::now);

@@ -50,6 +50,7 @@ record NodeServices(
         Supplier<CompletionStage<Void>> barrier,
         Supplier<CompletionStage<Void>> configBarrier,
         Supplier<Optional<Fault>> refusal,
+        Supplier<Optional<Fault>> servicesRefusal,
         Supplier<Optional<Fault>> staleReason) {
 
     static NodeServices of(
@@ -115,6 +116,7 @@ record NodeServices(
                 durable::barrier,
                 configs::barrier,
                 logs.durable().refusal(),
+                logs.durable().servicesRefusal(),
                 stateMachines::staleReason);
     }
 

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,8 @@ import picocli.CommandLine.Option;
         })
 final class DoctorCli implements Callable<Integer> {
     private static final int PORT_MAX = 65_535;
+    private static final Duration FINDINGS_DELAY = Duration.ofSeconds(6);
+    private static final Duration POLL = Duration.ofMillis(250);
     private static final Phrase NONE = new Phrase("no findings", "未发现问题");
     private static final Phrase DOWN =
             new Phrase(
@@ -73,6 +76,11 @@ final class DoctorCli implements Callable<Integer> {
     /** What was found, and whether a node has answered. */
     private record Report(boolean isRunning, List<JsonObject> findings) {}
 
+    /** Asks a node for its health. */
+    interface HealthSource {
+        JsonObject read() throws IOException;
+    }
+
     @Mixin private OutputFormat format = new OutputFormat();
     @Mixin private StartOptions start = new StartOptions();
     @Mixin private TlsOptions tls = new TlsOptions();
@@ -96,7 +104,7 @@ final class DoctorCli implements Callable<Integer> {
     private Optional<String> language = Optional.empty();
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         if (language.filter(name -> !name.matches("en|zh")).isPresent()) {
             throw new IOException("--language " + language.get() + " (expected: en or zh)");
         }
@@ -115,7 +123,7 @@ final class DoctorCli implements Callable<Integer> {
         return findings.isEmpty() ? 0 : CliMain.NEGATIVE;
     }
 
-    private Report ofServer(String address) throws IOException {
+    private Report ofServer(String address) throws IOException, InterruptedException {
         NodeClient node = new TargetNode(address, tls).client();
         URL url = URI.create(node.base()).toURL();
         int port = url.getPort() < 0 ? url.getDefaultPort() : url.getPort();
@@ -157,7 +165,7 @@ final class DoctorCli implements Callable<Integer> {
                 place, GrpcProbe.describe(cause instanceof SSLException ? failure : cause));
     }
 
-    private Report ofFolder(Path folder) throws IOException {
+    private Report ofFolder(Path folder) throws IOException, InterruptedException {
         try {
             return new Report(true, ask(new TargetNode(folder).client()));
         } catch (IOException e) {
@@ -176,37 +184,53 @@ final class DoctorCli implements Callable<Integer> {
         }
     }
 
-    private static List<JsonObject> ask(NodeClient node) throws IOException {
+    private static List<JsonObject> ask(NodeClient node) throws IOException, InterruptedException {
+        return ask(() -> health(node), node.base(), FINDINGS_DELAY);
+    }
+
+    /**
+     * Returns the findings in a node's health. They take some seconds to appear, so this waits
+     * while none explains {@code DEGRADED}, and then adds its cause.
+     */
+    static List<JsonObject> ask(HealthSource source, String place, Duration patience)
+            throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + patience.toNanos();
+        JsonObject health = source.read();
+        while (unexplained(health, place).isPresent() && System.nanoTime() - deadline < 0) {
+            Thread.sleep(POLL);
+            health = source.read();
+        }
+        return Stream.concat(
+                        unexplained(health, place).map(DoctorCli::json).stream(),
+                        StatusCli.findings(health).stream())
+                .toList();
+    }
+
+    private static JsonObject health(NodeClient node) throws IOException {
         NodeClient.Response response = node.find("/actuator/health", Map.of());
         if (!response.isSuccess() || !response.body().startsWith("{\"status\"")) {
             throw new IOException(
                     "HTTP " + response.status() + " from " + node.base() + "/actuator/health");
         }
-        return ofHealth(Json.parse(response.body()), node.base());
+        return Json.parse(response.body());
     }
 
-    /**
-     * Returns the findings in a node's health, and the cause of {@code DEGRADED} unless one of them
-     * explains it: findings take some seconds to appear, and not every cause has one.
-     */
-    static List<JsonObject> ofHealth(JsonObject health, String place) {
+    private static Optional<Finding> unexplained(JsonObject health, String place) {
+        return unexplainedCause(health, "durable")
+                .map(cause -> FindingKind.NODE_DEGRADED.at(place, cause))
+                .or(
+                        () ->
+                                unexplainedCause(health, "readiness")
+                                        .map(cause -> FindingKind.NODE_NOT_READY.at(place, cause)));
+    }
+
+    private static Optional<String> unexplainedCause(JsonObject health, String component) {
         List<JsonObject> findings = StatusCli.findings(health);
-        Optional<JsonObject> degraded =
-                health.object("components")
-                        .flatMap(parts -> parts.object("durable"))
-                        .flatMap(part -> part.object("details"));
-        if (degraded.isEmpty()) {
-            return findings;
-        }
-        String cause = degraded.get().text("cause", "");
-        if (findings.stream().anyMatch(finding -> explains(finding, cause))) {
-            return findings;
-        }
-        FindingKind kind =
-                degraded.get().flag("onlyUnready", false)
-                        ? FindingKind.NODE_NOT_READY
-                        : FindingKind.WRITES_REFUSED;
-        return Stream.concat(Stream.of(json(kind.at(place, cause))), findings.stream()).toList();
+        return health.object("components")
+                .flatMap(parts -> parts.object(component))
+                .flatMap(part -> part.object("details"))
+                .flatMap(details -> details.text("cause"))
+                .filter(cause -> findings.stream().noneMatch(one -> explains(one, cause)));
     }
 
     private static boolean explains(JsonObject finding, String cause) {

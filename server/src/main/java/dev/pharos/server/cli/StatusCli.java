@@ -41,7 +41,9 @@ final class StatusCli implements Callable<Integer> {
         JsonObject state = node.object("/v1/console/server/state", Map.of());
         JsonObject counts = node.object("/v1/ns/operator/metrics", Map.of("onlyStatus", "false"));
         String up = ready ? "up" : "not ready";
-        Optional<String> refused = refused(node);
+        Optional<JsonObject> refusal = refusal(node);
+        Optional<String> refused = refusal.flatMap(details -> details.text("cause"));
+        Optional<String> only = refusal.flatMap(details -> details.text("only"));
         boolean isUnused = state.text("auth_unused", "").equals("true");
         String mode = state.text("standalone_mode", "");
         List<JsonObject> findings = findings(node);
@@ -53,6 +55,7 @@ final class StatusCli implements Callable<Integer> {
                                     .text("status", up)
                                     .text("durableWrites", refused.isEmpty() ? "taken" : "refused")
                                     .text("cause", refused.orElse(""))
+                                    .text("refusedOnly", only.orElse(""))
                                     .text("mode", mode)
                                     .flag("loginUnused", isUnused)
                                     .text("wire", state.text("version", ""))
@@ -69,10 +72,11 @@ final class StatusCli implements Callable<Integer> {
                                             findings,
                                             (array, it) -> array.element(one -> finding(one, it))));
         } else {
-            node(List.of(node.base(), up, refused.isEmpty() ? "yes" : "no", mode), state, counts)
+            String taken = only.isPresent() ? "some" : "no";
+            String writes = only.map(part -> "writes of " + part).orElse("durable writes");
+            node(List.of(node.base(), up, refused.isEmpty() ? "yes" : taken, mode), state, counts)
                     .print(format.out());
-            refused.ifPresent(
-                    reason -> format.out().println("durable writes are refused: " + reason));
+            refused.ifPresent(reason -> format.out().println(writes + " are refused: " + reason));
             format.out().println();
             members(members).print(format.out());
             if (isUnused) {
@@ -108,15 +112,13 @@ final class StatusCli implements Callable<Integer> {
         return table;
     }
 
-    /** Returns the reason why the node refuses durable writes, if it does. */
-    private static Optional<String> refused(NodeClient node) throws IOException {
+    /** Returns which durable writes the node refuses and why, if it refuses any. */
+    private static Optional<JsonObject> refusal(NodeClient node) throws IOException {
         NodeClient.Response response = node.find("/actuator/health/durable", Map.of());
         if (response.isSuccess() || response.status() == HttpURLConnection.HTTP_NOT_FOUND) {
             return Optional.empty(); // nodes of other versions lack this endpoint
         }
-        return Json.parse(response.body())
-                .object("details")
-                .flatMap(members -> members.text("cause"));
+        return Json.parse(response.body()).object("details");
     }
 
     /** Returns the conditions that an operator should fix. */

@@ -499,17 +499,18 @@ public enum FindingKind {
             "请从备份恢复数据目录，或将其清空"),
     DISK_NEARLY_FULL(
             "disk-nearly-full",
-            "the disk of {place} has less than {size} MB left; durable writes are refused"
-                    + " when it is full",
-            "{place} 所在磁盘的剩余空间不足 {size} MB；写满后将拒绝持久化写入",
+            "the disk of {place} has less than {size} MB left; when it is full, writes that the"
+                    + " data folder stores are refused",
+            "{place} 所在磁盘的剩余空间不足 {size} MB；写满后将拒绝需存入数据目录的写入",
             "make room on that disk, but remove no file of the data folder",
             "请清理该磁盘，但不要删除数据目录中的文件"),
     DISK_FULL(
             "disk-full",
-            "the disk of {place} is full, so durable writes are refused",
-            "{place} 所在磁盘已满，持久化写入被拒绝",
-            "make room on that disk, but remove no file of the data folder; no restart is needed",
-            "请清理该磁盘，但不要删除数据目录中的文件；无需重启"),
+            "the disk of {place} is full, so writes that the data folder stores are refused",
+            "{place} 所在磁盘已满，需存入数据目录的写入被拒绝",
+            "make room on that disk, but remove no file of the data folder; a running node then"
+                    + " goes on by itself, and a stopped one can be started",
+            "请清理该磁盘，但不要删除数据目录中的文件；之后运行中的节点会自动恢复，已停止的节点可以启动"),
     DISK_SLOW(
             "disk-slow",
             "the disk is very slow: a write of the log took {millis} ms or more",
@@ -528,6 +529,13 @@ public enum FindingKind {
             "本节点拒绝持久化写入：{reason}",
             "remove that cause; the log of the node has the details",
             "请排除上述原因；详情见节点的日志"),
+    NODE_DEGRADED(
+            "node-degraded",
+            "{reason}",
+            "本节点暂时未提供全部功能：{reason}",
+            "a node that starts or catches up ends this by itself: run `pharos doctor` again in a"
+                    + " moment; if it lasts, the log of the node has the details",
+            "正在启动或追赶数据的节点会自动恢复：请稍后再次执行 `pharos doctor`；如持续出现，详情见节点的日志"),
     NODE_NOT_READY(
             "node-not-ready",
             "this node sends its clients to other nodes: {reason}",

@@ -23,7 +23,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -168,32 +170,57 @@ final class DoctorCliTest {
     }
 
     @Test
-    void showsTheCauseOfDegradedUnlessAFindingExplainsIt() {
+    void showsTheCauseOfDegradedUnlessAFindingExplainsIt() throws Exception {
         Optional<Fault> none = Optional.empty();
         Optional<Fault> away = Optional.of(new Fault.Unavailable("the database is away", "wait"));
         Finding other = FindingKind.PEER_PORT_OPEN.at("port 1");
         Finding drain = FindingKind.NODE_DRAINING.at("a:1");
         Optional<Fault> drained = Optional.of(new Fault.Unavailable(drain.cause(), drain.remedy()));
 
-        assertThat(ofHealth(away, none, other)).containsExactly("writes-refused", other.name());
+        assertThat(ofHealth(away, none, other)).containsExactly("node-degraded", other.name());
         assertThat(ofHealth(away, none, FindingKind.DISK_FULL.at("data")))
                 .containsExactly("disk-full");
         assertThat(ofHealth(none, drained)).containsExactly("node-not-ready");
         assertThat(ofHealth(none, drained, drain)).containsExactly("node-draining");
     }
 
+    @Test
+    void waitsForTheFindingThatExplainsDegraded() throws Exception {
+        Optional<Fault> early = Optional.of(new Fault.NoLeader("not founded yet", "wait"));
+        Iterator<JsonObject> answers =
+                List.of(
+                                health(early, Optional.empty()),
+                                health(
+                                        early,
+                                        Optional.empty(),
+                                        FindingKind.LIST_INCOMPLETE.at("a", "b")))
+                        .iterator();
+
+        assertThat(names(DoctorCli.ask(answers::next, "node", Duration.ofMinutes(1))))
+                .containsExactly("not-founded");
+    }
+
     private static List<String> ofHealth(
+            Optional<Fault> refusal, Optional<Fault> unready, Finding... findings)
+            throws Exception {
+        return names(
+                DoctorCli.ask(() -> health(refusal, unready, findings), "node", Duration.ZERO));
+    }
+
+    private static JsonObject health(
             Optional<Fault> refusal, Optional<Fault> unready, Finding... findings) {
-        byte[] health =
+        return Json.parse(
                 new NodeHealth(
                                 () -> refusal,
                                 Optional::empty,
+                                Optional::empty,
                                 () -> unready,
                                 () -> List.of(findings))
-                        .all();
-        return DoctorCli.ofHealth(Json.parse(health), "node").stream()
-                .map(one -> one.text("name", ""))
-                .toList();
+                        .all());
+    }
+
+    private static List<String> names(List<JsonObject> findings) {
+        return findings.stream().map(one -> one.text("name", "")).toList();
     }
 
     private static Result ofPorts(int http, int grpc) {

@@ -23,6 +23,7 @@ import java.util.function.Supplier;
  * @param health health of this member; absent if the node runs alone
  * @param status status of this member in its Raft group, if it has one
  * @param refusal reason why the log refuses writes now, if it does
+ * @param servicesRefusal the same for {@code services} alone
  * @param accounts accounts in the tables of a Nacos, if there is a database
  */
 public record DurableLog(
@@ -34,6 +35,7 @@ public record DurableLog(
         Optional<MemberHealth> health,
         Supplier<Optional<RaftStatus>> status,
         Supplier<Optional<Fault>> refusal,
+        Supplier<Optional<Fault>> servicesRefusal,
         Optional<NacosAccounts> accounts,
         Optional<DatabaseControl> database) {
     /** Log that orders all commands together. */
@@ -53,6 +55,7 @@ public record DurableLog(
                 health,
                 status,
                 refusal,
+                refusal,
                 Optional.empty(),
                 Optional.empty());
     }
@@ -68,6 +71,7 @@ public record DurableLog(
                 health,
                 status,
                 refusal,
+                servicesRefusal,
                 accounts,
                 database);
     }

@@ -165,6 +165,7 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
                 services.health(),
                 services.status(),
                 () -> configs.refusal().map(named::name).or(services.refusal()),
+                services.refusal(),
                 Optional.of(accounts),
                 Optional.of(configs.recovery()));
     }

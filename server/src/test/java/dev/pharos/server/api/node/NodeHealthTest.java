@@ -1,0 +1,40 @@
+package dev.pharos.server.api.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.core.model.Fault;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class NodeHealthTest {
+    private static final Optional<Fault> FAULT = Optional.of(new Fault.Unavailable("why", "wait"));
+
+    @Test
+    void drainedNodeTakesDurableWrites() {
+        NodeHealth health =
+                new NodeHealth(
+                        Optional::empty, Optional::empty, Optional::empty, () -> FAULT, List::of);
+
+        assertThat(health.durableCode()).isEqualTo(200);
+        assertThat(new String(health.all(), UTF_8))
+                .contains("DEGRADED", "readiness", "why")
+                .doesNotContain("durable");
+    }
+
+    @Test
+    void saysWhichWritesAreRefused() {
+        NodeHealth health =
+                new NodeHealth(
+                        () -> FAULT,
+                        () -> Optional.of(NodeHealth.Part.LOG),
+                        Optional::empty,
+                        Optional::empty,
+                        List::of);
+
+        assertThat(health.durableCode()).isEqualTo(503);
+        assertThat(new String(health.durable(), UTF_8)).contains("\"only\":\"services, ");
+        assertThat(health.limitation().orElseThrow()).contains("takes no writes of services, ");
+    }
+}
