@@ -127,8 +127,8 @@ const PHRASES: [RegExp, string][] = [
   [/^the database /, '数据库 '],
   [/it takes more than (\d+) ms to answer/, '响应时间超过 $1 毫秒'],
   [
-    /reads and services go on; writes are accepted again as soon as .*/,
-    '读取和服务注册不受影响；数据库恢复后即可继续写入',
+    /services go on; try again when the database is back, or at another node/,
+    '服务注册不受影响；请在数据库恢复后重试，或改用其他节点',
   ],
   [/former versions are only there/, '历史版本仅保存在数据库中'],
 ];

@@ -2,6 +2,7 @@ package dev.pharos.server.bootstrap;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.bootstrap.folder.DataFolder;
+import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.cluster.raft.DiskSpaceGuard;
 import dev.pharos.server.cluster.raft.SlowDiskDetector;
 import dev.pharos.server.metrics.WriteTimer;
@@ -9,13 +10,13 @@ import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.FindingWatch;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.Findings.Finding;
+import dev.pharos.server.spi.MemberHealth;
 import dev.pharos.server.spi.NodeRuntime;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /** Finds trouble with the disk of the data folder, and other reasons why writes are refused. */
@@ -25,25 +26,24 @@ public final class DiskCheck {
     /** A disk is nearly full if less than a tenth of it is left, and less than this. */
     private static final long PLENTY_BYTES = 1L << 30;
 
-    /** Checks for which a hiccup of a disk or a database may last without a finding. */
+    /** Checks for which a hiccup of a disk may last without a finding. */
     private static final int LASTING_CHECKS = 2;
-
-    /** Findings that say more than that writes are refused. */
-    private static final Set<FindingKind> EXPLAINING =
-            Set.of(FindingKind.DATABASE_REPLACED, FindingKind.REMOVALS_HELD);
 
     private final Path folder;
     private final WriteTimer writes;
     private final Supplier<Optional<Fault>> refusal;
-    private final Findings findings;
+    private final Optional<MemberHealth> health;
     private final SlowDiskDetector speed = new SlowDiskDetector();
 
-    private DiskCheck(
-            Path folder, WriteTimer writes, Supplier<Optional<Fault>> refusal, Findings findings) {
+    DiskCheck(
+            Path folder,
+            WriteTimer writes,
+            Supplier<Optional<Fault>> refusal,
+            Optional<MemberHealth> health) {
         this.folder = folder;
         this.writes = writes;
         this.refusal = refusal;
-        this.findings = findings;
+        this.health = health;
     }
 
     /** Starts to report the findings of a running node, alone or in a cluster. */
@@ -51,13 +51,13 @@ public final class DiskCheck {
             NodeRuntime runtime,
             Path folder,
             WriteTimer writes,
-            Supplier<Optional<Fault>> refusal,
+            DurableLog log,
             Findings findings) {
         return FindingWatch.start(
                 runtime,
                 findings,
                 LASTING_CHECKS,
-                new DiskCheck(folder, writes, refusal, findings)::run);
+                new DiskCheck(folder, writes, log.servicesRefusal(), log.health())::run);
     }
 
     /** Returns the finding of a disk that is full or nearly so. The folder need not exist yet. */
@@ -74,18 +74,16 @@ public final class DiskCheck {
                 : Optional.empty();
     }
 
-    private List<Finding> run() {
+    List<Finding> run() {
         speed.sample(writes.latest());
         List<Finding> all = new ArrayList<>();
         space(folder).ifPresent(all::add);
         writes.failure().ifPresent(cause -> all.add(FindingKind.DISK_FAILED.at(folder, cause)));
         boolean isExplained =
-                all.stream().anyMatch(one -> one.kind() != FindingKind.DISK_NEARLY_FULL)
-                        || findings.now().stream()
-                                .map(Finding::kind)
-                                .anyMatch(EXPLAINING::contains);
+                all.stream().anyMatch(one -> one.kind() != FindingKind.DISK_NEARLY_FULL);
         if (!isExplained) {
             refusal.get()
+                    .filter(_ -> !isOnlyCatchingUp())
                     .ifPresent(
                             fault ->
                                     all.add(
@@ -95,5 +93,11 @@ public final class DiskCheck {
         speed.slowWrite()
                 .ifPresent(write -> all.add(FindingKind.DISK_SLOW.at(folder, write.toMillis())));
         return all;
+    }
+
+    /** A catch-up is part of each start, and ends by itself. */
+    private boolean isOnlyCatchingUp() {
+        return health.filter(member -> member.lag().isPresent() && member.diskTrouble().isEmpty())
+                .isPresent();
     }
 }

@@ -211,12 +211,7 @@ public final class NodeAssembly implements AutoCloseable {
 
     private void watchDisk(Path folder, DurableLog log) {
         FindingWatch watch =
-                DiskCheck.watch(
-                        runtime,
-                        folder,
-                        meters.log().writes(),
-                        log.refusal(),
-                        components.findings());
+                DiskCheck.watch(runtime, folder, meters.log().writes(), log, components.findings());
         closing.push(watch::close);
     }
 

@@ -68,6 +68,9 @@ final class DoctorCli implements Callable<Integer> {
                             FindingKind.NO_MAJORITY,
                             FindingKind.MAJORITY_WIPED,
                             FindingKind.NOT_FOUNDED,
+                            FindingKind.DATABASE_DENIED,
+                            FindingKind.DATABASE_UNREACHABLE,
+                            FindingKind.DATABASE_UNUSABLE,
                             FindingKind.DATABASE_REPLACED,
                             FindingKind.REMOVALS_HELD)
                     .map(FindingKind::code)

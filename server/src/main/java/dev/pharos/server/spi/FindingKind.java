@@ -401,6 +401,27 @@ public enum FindingKind {
             "correct the settings: with them a node starts only if its data folder has"
                     + " configurations of its own",
             "请修正设置：只有数据目录中有自己的配置时，节点才能用这些设置启动"),
+    DATABASE_DENIED(
+            "database-denied",
+            "{reason}",
+            "数据库拒绝了该账号：{reason}",
+            "correct db.user and db.password, and restart this node; or give that account its"
+                    + " rights on the database of db.url.0",
+            "请修正 db.user 和 db.password 并重启本节点；或为该账号授予 db.url.0 所指数据库的权限"),
+    DATABASE_UNREACHABLE(
+            "database-unreachable",
+            "{reason}",
+            "数据库没有及时应答：{reason}",
+            "start the database, or see what slows it or the network, and the node goes on by"
+                    + " itself; if db.url.0 is wrong, correct it and restart this node",
+            "请启动数据库，或检查数据库和网络为何缓慢，之后节点会自动恢复；如果 db.url.0 有误，请修正后重启本节点"),
+    DATABASE_UNUSABLE(
+            "database-unusable",
+            "{reason}",
+            "数据库无法写入：{reason}",
+            "repair that in the database, and the node goes on by itself; if db.url.0 names a"
+                    + " replica or the wrong database, correct it and restart this node",
+            "请在数据库中排除该问题，之后节点会自动恢复；如果 db.url.0 指向从库或错误的库，请修正后重启本节点"),
     DATABASE_REPLACED(
             "database-replaced",
             "the database is not followed: it was made anew or is another one, as its table"

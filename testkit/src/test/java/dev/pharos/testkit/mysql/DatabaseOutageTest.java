@@ -86,6 +86,11 @@ final class DatabaseOutageTest {
                 .startsWith("OK for reads and ephemeral instances; takes no writes of ")
                 .contains("configurations and namespaces: ", "the database");
         assertThat(curl.ask("GET", "/actuator/health")).contains("DEGRADED", "the database");
+        await().untilAsserted(
+                        () ->
+                                assertThat(curl.ask("GET", "/actuator/health"))
+                                        .contains("\"name\":\"database-", "db.url.0")
+                                        .doesNotContain("writes-refused"));
     }
 
     private static Duration medianOfRefusals() {

@@ -1,7 +1,10 @@
 package dev.pharos.server.storage.mysql;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.Findings.Finding;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.Phrase;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -25,13 +28,19 @@ final class DatabaseStatus {
      */
     private static final Duration DUMP_PAUSE = Duration.ofSeconds(5);
 
+    /** Reads get it too, at a node that has no copy of the configurations. */
     private static final String REMEDY =
-            "reads and services go on; writes are accepted again as soon as the database takes"
-                    + " them";
+            "services go on; try again when the database is back, or at another node";
+
+    private static final String PLACE = "database";
 
     private final NodeRuntime runtime;
     private final AtomicReference<Optional<Fault>> refusal =
             new AtomicReference<>(Optional.of(unavailable("the database is being opened")));
+
+    /** Finding of {@link #refusal}; absent at first, and if {@link ReloadGuard} reports one. */
+    private volatile Optional<Finding> finding = Optional.empty();
+
     private volatile long workedNanos;
     private volatile long askedNanos;
     private volatile boolean waiting;
@@ -80,11 +89,14 @@ final class DatabaseStatus {
     void works(String place) {
         if (halfMadeNanos.stream()
                 .anyMatch(seen -> runtime.nanos() - seen < DUMP_PAUSE.toNanos())) {
-            fails(place + " takes no writes: its tables were half made a moment ago");
+            fails(
+                    FindingKind.DATABASE_UNUSABLE,
+                    place + " takes no writes: its tables were half made a moment ago");
             return;
         }
         if (slowest.compareTo(SILENCE) >= 0) {
             fails(
+                    FindingKind.DATABASE_UNREACHABLE,
                     place
                             + " takes no writes: it takes more than "
                             + SILENCE.toMillis()
@@ -92,6 +104,7 @@ final class DatabaseStatus {
             return;
         }
         workedNanos = runtime.nanos();
+        finding = Optional.empty();
         if (refusal.getAndSet(Optional.empty()).isPresent()) {
             LOG.info("configurations are written to {}", place);
         }
@@ -112,12 +125,18 @@ final class DatabaseStatus {
      *
      * @param reason begins with its address
      */
-    Fault fails(String reason) {
-        return fails(reason, REMEDY);
+    Fault fails(FindingKind kind, String reason) {
+        finding = Optional.of(kind.at(PLACE, "the database " + reason));
+        return refuse(reason, REMEDY);
     }
 
-    /** As above, for a failure that does not end by itself. */
-    Fault fails(String reason, String remedy) {
+    /** As above, for a failure that does not end by itself, and has its own finding. */
+    Fault holds(String reason, String remedy) {
+        finding = Optional.empty();
+        return refuse(reason, remedy);
+    }
+
+    private Fault refuse(String reason, String remedy) {
         Fault fault = new Fault.Unavailable("the database " + reason, remedy);
         Optional<Fault> before = refusal.getAndSet(Optional.of(fault));
         if (!before.equals(Optional.of(fault))) {
@@ -137,6 +156,20 @@ final class DatabaseStatus {
         return known.isPresent() || longest.compareTo(SILENCE) < 0
                 ? known
                 : Optional.of(silent(longest));
+    }
+
+    /** Returns what an operator can do about the refusal, if there is one. */
+    Optional<Finding> finding() {
+        if (hasFailed()) {
+            return finding;
+        }
+        Phrase silent =
+                new Phrase("the database does not answer within {millis} ms", "超过 {millis} 毫秒");
+        return refusal()
+                .map(
+                        _ ->
+                                FindingKind.DATABASE_UNREACHABLE.at(
+                                        PLACE, silent.with(SILENCE.toMillis())));
     }
 
     /** Returns whether the database is known to take no writes, other than by its silence. */

@@ -10,6 +10,8 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.CatchUpStatus;
 import dev.pharos.server.spi.CommitHandler;
 import dev.pharos.server.spi.ConfigReplica;
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.FindingWatch;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NacosAccounts;
 import dev.pharos.server.spi.NodeRuntime;
@@ -17,6 +19,7 @@ import dev.pharos.server.spi.StageFailures;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +61,9 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
      */
     private static final Duration SILENT_MAX = Duration.ofMillis(2500);
 
+    /** Checks for which a hiccup of the database may last without a finding. */
+    private static final int LASTING_CHECKS = 2;
+
     private static final Duration START_MAX = Duration.ofMinutes(2);
     private static final Duration CLOSE_MAX = Duration.ofSeconds(1);
 
@@ -71,6 +77,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
     private final Connector writable;
 
     private final DatabaseStatus status;
+    private final FindingWatch findingWatch;
     private final SubmissionQueue queue;
     private final ChangeLog changes;
     private final ReloadGuard guard;
@@ -101,7 +108,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
      * @param replica state that {@code handler} changes, replaced when the tables are read
      * @param copy copy on the disk; absent: the node has no configurations while the database is
      *     away at its start
-     * @param findings receives reports of changes that the database has lost
+     * @param findings receives trouble with the database, and changes that it has lost
      */
     public record Dependencies(
             CommitHandler handler,
@@ -131,6 +138,12 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
                 new LocalCopyWriter(runtime, dependencies.copy(), dependencies.replica(), applier);
         this.writeTimeout = settings.writeTimeout();
         this.poll = settings.poll();
+        this.findingWatch =
+                FindingWatch.start(
+                        runtime,
+                        dependencies.findings(),
+                        LASTING_CHECKS,
+                        () -> status.finding().stream().toList());
     }
 
     /**
@@ -274,6 +287,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        findingWatch.close();
         scanner.close();
         purger.close();
         signal.release();
@@ -358,15 +372,21 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
                 reasons.entrySet().stream()
                         .map(one -> one.getKey() + " takes no writes: " + message(one.getValue()))
                         .collect(Collectors.joining("; "));
+        // Of several addresses, one that refuses the account needs an operator most.
+        FindingKind kind =
+                reasons.values().stream()
+                        .map(SqlFailures::findingOf)
+                        .min(Comparator.naturalOrder())
+                        .orElseThrow();
         Fault fault =
                 reasons.values().stream()
                         .filter(ReloadRefusedException.class::isInstance)
                         .findFirst()
                         .map(
                                 refused ->
-                                        status.fails(
+                                        status.holds(
                                                 all, ((ReloadRefusedException) refused).remedy()))
-                        .orElseGet(() -> status.fails(all));
+                        .orElseGet(() -> status.fails(kind, all));
         refuse(fault);
         return fault;
     }
@@ -474,7 +494,9 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
             }
             applier.follow(session);
             Fault fault =
-                    status.fails(connector.place() + " takes no writes: " + SqlFailures.message(e));
+                    status.fails(
+                            SqlFailures.findingOf(e),
+                            connector.place() + " takes no writes: " + SqlFailures.message(e));
             writer.refuse(fault);
             queue.refuse(fault);
         }

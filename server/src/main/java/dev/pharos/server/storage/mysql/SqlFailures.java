@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.mysql;
 
+import dev.pharos.server.spi.FindingKind;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLTransientConnectionException;
@@ -16,6 +17,7 @@ final class SqlFailures {
     private static final int CHANGED = 1020;
 
     private static final int ACCESS_DENIED = 1045;
+    private static final String LOGIN_FAILED = "28000";
     private static final int INSECURE_TRANSPORT = 3159;
 
     private static final int OPTION_PREVENTS = 1290;
@@ -72,6 +74,22 @@ final class SqlFailures {
     /** Returns whether the account lacks a right. */
     static boolean isDenied(SQLException e) {
         return DENIED.contains(e.getErrorCode());
+    }
+
+    /** Returns the finding of a database that fails in this way. */
+    static FindingKind findingOf(Exception failure) {
+        if (!(failure instanceof SQLException e)) {
+            return FindingKind.DATABASE_UNUSABLE;
+        }
+        if (isDenied(e)
+                || e.getErrorCode() == ACCESS_DENIED
+                || LOGIN_FAILED.equals(e.getSQLState())) {
+            return FindingKind.DATABASE_DENIED;
+        }
+        // Only the server has positive codes, so it has answered: "Too many connections", say.
+        return isOfConnection(e) && e.getErrorCode() <= 0
+                ? FindingKind.DATABASE_UNREACHABLE
+                : FindingKind.DATABASE_UNUSABLE;
     }
 
     /** Returns whether the connection is lost. */

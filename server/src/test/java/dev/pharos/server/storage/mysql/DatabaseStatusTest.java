@@ -3,6 +3,8 @@ package dev.pharos.server.storage.mysql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.push.ManualRuntime;
+import dev.pharos.server.spi.Findings.Finding;
+import java.sql.SQLException;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,6 +37,27 @@ final class DatabaseStatusTest {
         status.works("db:3306");
         status.rests();
         assertThat(status.refusal()).as("after the second answer").isPresent();
+    }
+
+    @Test
+    void tellsAWrongPasswordFromADatabaseThatIsDown() {
+        assertThat(failWith(new SQLException("Access denied", "28000", 1045)).remedy())
+                .contains("db.user", "db.password");
+        assertThat(failWith(new SQLException("Connection refused", "08000", -1)).name())
+                .isEqualTo("database-unreachable");
+        assertThat(failWith(SqlFailures.readOnly()).name()).isEqualTo("database-unusable");
+        assertThat(status.refusal().orElseThrow().message()).doesNotContain("reads");
+
+        status.works("db:3306");
+        assertThat(status.finding()).isEmpty();
+        status.begins();
+        runtime.pass(SLOW);
+        assertThat(status.finding().map(Finding::name)).contains("database-unreachable");
+    }
+
+    private Finding failWith(SQLException failure) {
+        status.fails(SqlFailures.findingOf(failure), "db:3306: " + failure.getMessage());
+        return status.finding().orElseThrow();
     }
 
     @Test
