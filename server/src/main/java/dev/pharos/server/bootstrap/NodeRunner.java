@@ -100,6 +100,10 @@ final class NodeRunner implements AutoCloseable {
                     throw new FindingException(taken.getFirst());
                 }
             }
+            Optional<Findings.Finding> finding = StartFindings.ofFailure(e, data);
+            if (finding.isPresent()) {
+                throw new FindingException(finding.get());
+            }
             throw e;
         }
         LOG.info("ready version={} {}", Banner.version(), banner.addresses());

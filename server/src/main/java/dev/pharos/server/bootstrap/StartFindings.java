@@ -49,6 +49,36 @@ public final class StartFindings {
         return List.copyOf(check.all);
     }
 
+    /** Returns the finding that {@code doctor} has for a start that has failed on its folder. */
+    static Optional<Finding> ofFailure(Exception failure, Path folder) {
+        return ofFailure(failure, folder, DiskCheck.space(folder));
+    }
+
+    static Optional<Finding> ofFailure(Exception failure, Path folder, Optional<Finding> space) {
+        // Java has no type for ENOSPC. The full disk may also be another one, that of the logs.
+        if (String.valueOf(failure.getMessage()).contains("No space left on device")) {
+            return space.filter(one -> one.kind() == FindingKind.DISK_FULL);
+        }
+        if (failure instanceof AccessDeniedException denied && isIn(folder, denied.getFile())) {
+            return DataFolder.check(folder)
+                    .filter(one -> one.kind() == FindingKind.FOLDER_NOT_WRITABLE)
+                    .or(() -> Optional.of(notWritable(folder, denied)));
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isIn(Path folder, String file) {
+        try {
+            return Path.of(file).startsWith(folder.toRealPath());
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private static Finding notWritable(Path folder, AccessDeniedException denied) {
+        return FindingKind.FOLDER_NOT_WRITABLE.at(folder, denied.getFile() + ": Permission denied");
+    }
+
     private void checkFolder() throws IOException {
         Optional<String> id = DataFolder.storedNodeId(folder);
         if (id.isPresent()) {
@@ -99,9 +129,7 @@ public final class StartFindings {
                     try {
                         step.run();
                     } catch (AccessDeniedException e) { // no reason to empty the folder
-                        all.add(
-                                FindingKind.FOLDER_NOT_WRITABLE.at(
-                                        folder, e.getFile() + ": Permission denied"));
+                        all.add(notWritable(folder, e));
                     }
                 },
                 FindingKind.FOLDER_DAMAGED,
