@@ -36,11 +36,14 @@ public final class PortOwner {
         return ProcessHandle.allProcesses()
                 .filter(process -> !sockets.isEmpty() && holdsAny(process.pid(), sockets))
                 .findFirst()
-                .map(
-                        process ->
-                                new Phrase("{name} (pid {pid})", " {name}（进程号 {pid}）")
-                                        .with(name(process), process.pid()))
+                .map(PortOwner::describe)
                 .orElse(new Phrase("another program", "其他程序"));
+    }
+
+    /** Returns the name and id of a process. */
+    public static Phrase describe(ProcessHandle process) {
+        return new Phrase("{name} (pid {pid})", " {name}（进程号 {pid}）")
+                .with(name(process), process.pid());
     }
 
     /** Only the program is named: its arguments may contain secrets. */
@@ -104,9 +107,10 @@ public final class PortOwner {
         return InetAddress.getByAddress(bytes);
     }
 
-    private static boolean holdsAny(long pid, Set<String> sockets) {
+    /** Returns whether a process has one of these sockets or files open. */
+    static boolean holdsAny(long pid, Set<String> targets) {
         try (Stream<Path> files = Files.list(PROC.resolve(pid + "/fd"))) {
-            return files.map(PortOwner::target).anyMatch(sockets::contains);
+            return files.map(PortOwner::target).anyMatch(targets::contains);
         } catch (IOException | UncheckedIOException _) { // of another user, or ended
             return false;
         }

@@ -5,11 +5,14 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.pharos.server.diagnosis.LockOwner;
+import dev.pharos.server.diagnosis.PortOwner;
 import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.spi.FindingException;
 import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings.Finding;
+import dev.pharos.server.spi.Phrase;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -73,18 +76,18 @@ public final class DataFolder implements AutoCloseable {
         }
         DataFolder folder = new DataFolder(path.toRealPath(), lock);
         if (!folder.acquireLock()) {
-            String owner = folder.owner();
+            Finding locked = locked(folder.path, folder.note(), FindingKind.FOLDER_LOCKED);
             lock.close();
-            throw new FindingException(FindingKind.FOLDER_LOCKED.at(folder.path, owner));
+            throw new FindingException(locked);
         }
         folder.write("pid " + ProcessHandle.current().pid());
         return folder;
     }
 
-    /** Returns whether {@link #open} has failed because another node runs on the folder. */
+    /** Returns whether {@link #open} has failed because another process holds the folder. */
     public static boolean isTaken(Exception failure) {
         return failure instanceof FindingException known
-                && known.finding().kind() == FindingKind.FOLDER_LOCKED;
+                && known.finding().name().equals(FindingKind.FOLDER_LOCKED.code());
     }
 
     /**
@@ -97,9 +100,8 @@ public final class DataFolder implements AutoCloseable {
             if (Files.exists(file)) {
                 try (FileChannel channel = FileChannel.open(file, READ, WRITE)) {
                     if (!isFree(channel)) {
-                        return Optional.of(
-                                FindingKind.NODE_SILENT.at(
-                                        path, text(channel).lines().findFirst().orElse("")));
+                        String note = text(channel).lines().findFirst().orElse("");
+                        return Optional.of(locked(path, note, FindingKind.NODE_SILENT));
                     }
                 }
             }
@@ -112,6 +114,28 @@ public final class DataFolder implements AutoCloseable {
         } catch (IOException e) {
             return Optional.of(notWritable(path, e));
         }
+    }
+
+    /**
+     * Returns the finding of a held lock. Its note may be missing, or that of a killed node, if
+     * another program holds it.
+     *
+     * @param ofNode the kind if the note is that of the holder
+     */
+    private static Finding locked(Path path, String note, FindingKind ofNode) {
+        Path file = path.resolve(LOCK);
+        Optional<Phrase> other =
+                LockOwner.find(file)
+                        .filter(owner -> !(note + ",").startsWith("pid " + owner.pid() + ","))
+                        .map(PortOwner::describe);
+        if (other.isEmpty() && !note.isEmpty()) {
+            return ofNode.at(path, note);
+        }
+        Phrase unknown =
+                new Phrase(
+                        "`fuser -v {file}`, run as root, names it",
+                        "以 root 身份执行 `fuser -v {file}` 可查看");
+        return FindingKind.NODE_SILENT.at(path, other.orElse(unknown.with(file)));
     }
 
     /** Returns the path if it exists, or else the nearest one above it that does. */
@@ -371,7 +395,7 @@ public final class DataFolder implements AutoCloseable {
         return length <= 0 ? "" : UTF_8.decode(bytes.flip()).toString().strip();
     }
 
-    private String owner() {
+    private String note() {
         try {
             return text(lock).lines().findFirst().orElse("");
         } catch (IOException _) {

@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +51,24 @@ final class DataFolderTest {
                                     + " --data, or with --home of startup.sh)");
         }
         DataFolder.open(temp).close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "pid 0, http of a killed node"})
+    @EnabledOnOs(OS.LINUX)
+    void namesAnotherProgramThatHoldsTheLock(String note) throws IOException {
+        Path file = Files.writeString(temp.resolve("pharos.lock"), note);
+        String owner =
+                "does not answer as a node: java (pid " + ProcessHandle.current().pid() + ")";
+        // Locked twice, as a process loses its lock when it closes any channel of the file.
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
+                FileLock _ = channel.lock()) {
+            assertThat(DataFolder.check(temp).orElseThrow().cause()).endsWith(owner);
+        }
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
+                FileLock _ = channel.lock()) {
+            assertThatThrownBy(() -> DataFolder.open(temp)).hasMessageContaining(owner);
+        }
     }
 
     @Test
