@@ -69,15 +69,18 @@ public enum FindingKind {
             "{place} is not reached: nothing listens at its port for nodes (connection refused)",
             "{place} 无法连接：其节点间通信端口无人监听（连接被拒绝）",
             "start the node there; if it is gone for good, or the entry is wrong, correct the"
-                    + " list on all nodes",
-            "请启动该节点；如果它已永久下线或地址有误，请修正所有节点的列表"),
+                    + " list on all nodes (the port for nodes is by default 1000 below the listed"
+                    + " one)",
+            "请启动该节点；如果它已永久下线或地址有误，请修正所有节点的列表（节点间通信端口默认为所列端口减 1000）"),
     ENTRY_SILENT(
             "entry-silent",
             "{place} is not reached: its port for nodes does not answer",
             "{place} 无法连接：其节点间通信端口没有响应",
             "see that its machine and process run, and that no firewall blocks that port (by"
-                    + " default 1000 below the HTTP port)",
-            "请确认其机器和进程在运行，且防火墙未拦截该端口（默认为 HTTP 端口减 1000）"),
+                    + " default 1000 below the HTTP port); if the port accepts connections, the node"
+                    + " is paused or another program has the port: run `pharos doctor` there",
+            "请确认其机器和进程在运行，且防火墙未拦截该端口（默认为 HTTP 端口减 1000）；如果该端口接受连接，"
+                    + "则节点已被暂停或端口被其他程序占用：请在该机器上执行 `pharos doctor`"),
     ENTRY_UNRESOLVED(
             "entry-unresolved",
             "{place} is not reached: its host name cannot be resolved",
@@ -614,6 +617,7 @@ public enum FindingKind {
             "请换一个端口，或设为 0 表示不开启；控制台 API 在 server.port 上同样可用");
 
     private static final String PLACE = "place";
+    private static final String UNREACHED = "entry-";
 
     private final String code;
     private final String cause;
@@ -632,6 +636,11 @@ public enum FindingKind {
 
     public String code() {
         return code;
+    }
+
+    /** Returns whether both kinds say that a listed node is not reached, for whatever reason. */
+    boolean continues(FindingKind earlier) {
+        return code.startsWith(UNREACHED) && earlier.code.startsWith(UNREACHED);
     }
 
     /** Returns the template of the cause. */
