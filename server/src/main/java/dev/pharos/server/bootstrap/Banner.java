@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.Readiness;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -21,6 +22,7 @@ public final class Banner {
     private final AdvertisedEndpoints endpoints;
     private final Optional<Handshake> peer;
     private final Folders folders;
+    private final Readiness readiness;
     private final String also;
     private final String bound;
     private final String access;
@@ -34,7 +36,9 @@ public final class Banner {
             Settings settings,
             AdvertisedEndpoints endpoints,
             Optional<Handshake> peer,
-            Folders folders) {
+            Folders folders,
+            Readiness readiness) {
+        this.readiness = readiness;
         this.endpoints = endpoints;
         this.peer = peer;
         this.folders = folders;
@@ -73,7 +77,7 @@ public final class Banner {
         %s%s  data    %s
           logs    %s
           pid     %d
-        ready after %d ms
+        %sready after %d ms
         """
                 .formatted(
                         version(),
@@ -89,7 +93,16 @@ public final class Banner {
                         folders.data(),
                         folders.logs(),
                         ProcessHandle.current().pid(),
+                        removal(),
                         startMillis);
+    }
+
+    /** A removed node runs on, so that it can be taken back. */
+    private String removal() {
+        return readiness
+                .removedReason()
+                .map(fault -> "  serves  no client (node-removed): " + fault.message() + "\n")
+                .orElse("");
     }
 
     private String peers() {

@@ -79,6 +79,7 @@ public final class NodeAssembly implements AutoCloseable {
     private final Meters meters;
     private final PrometheusPage page;
     private final FirstAdmin firstAdmin;
+    private final Readiness readiness;
 
     private NodeAssembly(NodeRuntime runtime, Settings settings, NodeComponents components)
             throws IOException, SettingException {
@@ -175,6 +176,8 @@ public final class NodeAssembly implements AutoCloseable {
                                     services, configs, udpSubscriptions, grpc, http, info.view()));
             closing.push(page::close);
 
+            this.readiness = info.readiness();
+
             // Start order: state machines, then gRPC, and HTTP last, because it reports whether the
             // node is ready.
             naming.start();
@@ -207,6 +210,10 @@ public final class NodeAssembly implements AutoCloseable {
             close();
             throw e;
         }
+    }
+
+    Readiness readiness() {
+        return readiness;
     }
 
     private void watchDisk(Path folder, DurableLog log) {

@@ -88,7 +88,8 @@ final class NodeRunner implements AutoCloseable {
                             settings,
                             assembly.endpoints(),
                             components.cluster().map(ClusterRuntime::self),
-                            new Banner.Folders(folder.path(), logFolder));
+                            new Banner.Folders(folder.path(), logFolder),
+                            assembly.readiness());
             folder.writeAddresses(banner.addresses(), banner.localUrl());
             IdleHeapTrimmer.keepSmall(runtime);
         } catch (IOException | SettingException e) {

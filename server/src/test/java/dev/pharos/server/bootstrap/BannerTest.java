@@ -1,0 +1,34 @@
+package dev.pharos.server.bootstrap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.Readiness;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class BannerTest {
+    private record Removed(Optional<Fault> unreadyReason, Optional<Fault> removedReason)
+            implements Readiness {}
+
+    @Test
+    void saysThatTheNodeWasRemoved() {
+        Optional<Fault> fault = Optional.of(new Fault.NoLeader("it was removed", "stop it"));
+
+        assertThat(text(new Removed(fault, fault)))
+                .contains("node-removed", "it was removed; stop it\nready after ");
+        assertThat(text(Readiness.ALWAYS)).doesNotContain("removed");
+    }
+
+    private static String text(Readiness readiness) {
+        return new Banner(
+                        Settings.standard(),
+                        new AdvertisedEndpoints("", "a", 1, 2),
+                        Optional.empty(),
+                        new Banner.Folders(Path.of("data"), Path.of("logs")),
+                        readiness)
+                .text(1);
+    }
+}
