@@ -2,6 +2,7 @@ package dev.pharos.server.cli.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.response.ResultCode;
@@ -226,8 +227,30 @@ public final class NodeClient {
                         + " answers "
                         + response.status()
                         + ": "
-                        + response.body().strip()
+                        + reason(response.body())
                         + (isLoginMissing ? " (PHAROS_USER and PHAROS_PASSWORD log in)" : ""));
+    }
+
+    /** Returns the reason in an envelope of the APIs v2 and v3; any other body as it is. */
+    private static String reason(String body) {
+        if (!body.startsWith("{\"code\":")) {
+            return body.strip();
+        }
+        try {
+            JsonObject envelope = Json.parse(body);
+            String message = envelope.text("message", body);
+            // The standard text of a code, such as "server error", adds nothing to the reason.
+            boolean isStandard =
+                    Stream.of(ResultCode.values())
+                            .map(ResultCode::message)
+                            .anyMatch(message::equals);
+            return envelope.scalar("data")
+                    .filter(data -> !data.isBlank() && !data.equals("false"))
+                    .map(data -> isStandard ? data : message + ": " + data)
+                    .orElse(message);
+        } catch (InvalidJsonException _) { // not from a node
+            return body.strip();
+        }
     }
 
     /** Downloads a body of any size into a file. Fails as {@link #object} does. */

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.client;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -20,6 +21,19 @@ final class NodeClientTest {
             assertThatThrownBy(() -> client.find("/", Map.of()))
                     .hasMessageContaining("requires a certificate: --cert FILE");
         }
+    }
+
+    @Test
+    void printsTheReasonOfARefusalWithoutItsEnvelope() {
+        assertThat(refusal("{\"code\":30000,\"message\":\"server error\",\"data\":\"why; wait\"}"))
+                .hasMessage("node answers 503: why; wait");
+        assertThat(refusal("{\"code\":503,\"message\":\"why\",\"data\":false}"))
+                .hasMessage("node answers 503: why");
+        assertThat(refusal("{\"code\":torn")).hasMessage("node answers 503: {\"code\":torn");
+    }
+
+    private static IOException refusal(String body) {
+        return new NodeClient("node").refused(new NodeClient.Response(503, body));
     }
 
     private static void resetAll(ServerSocket server) {
