@@ -14,8 +14,10 @@ import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings.Finding;
 import dev.pharos.server.spi.Phrase;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.URL;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -141,20 +143,30 @@ final class DoctorCli implements Callable<Integer> {
         }
         List<JsonObject> all = new ArrayList<>();
         boolean isRunning = false;
+        Optional<Phrase> absence = Optional.empty();
         try {
             all.addAll(ask(node));
             isRunning = true;
         } catch (IOException e) {
             all.add(json(unreachable(url.getHost() + ":" + port, e)));
+            absence =
+                    Optional.ofNullable(e.getCause())
+                            .filter(DoctorCli::isAbsence)
+                            .map(GrpcProbe::describe);
         }
-        GrpcProbe.problem(url.getHost(), grpcPort)
-                .ifPresent(
-                        reason ->
-                                all.add(
-                                        json(
-                                                FindingKind.GRPC_UNREACHABLE.at(
-                                                        url.getHost() + ":" + grpcPort, reason))));
+        Optional<Phrase> grpcProblem = GrpcProbe.problem(url.getHost(), grpcPort);
+        if (grpcProblem.isPresent() && !grpcProblem.equals(absence)) {
+            all.add(
+                    json(
+                            FindingKind.GRPC_UNREACHABLE.at(
+                                    url.getHost() + ":" + grpcPort, grpcProblem.get())));
+        }
         return new Report(isRunning, all);
+    }
+
+    /** Such a failure at both ports has one cause: no node is there. */
+    private static boolean isAbsence(Throwable failure) {
+        return failure instanceof ConnectException || failure instanceof UnknownHostException;
     }
 
     private static Finding unreachable(String place, IOException failure) {

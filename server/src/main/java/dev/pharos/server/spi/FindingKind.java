@@ -105,8 +105,10 @@ public enum FindingKind {
             "{place} and this node have different secrets: {reason}",
             "{place} 与本节点的密钥不同：{reason}",
             "set the same pharos.cluster.secret on both, and restart the one that you"
-                    + " changed; `pharos cluster token` prints that of a member",
-            "请在两个节点上设置相同的 pharos.cluster.secret，并重启被修改的节点；在成员上执行 `pharos cluster token` 可输出其密钥"),
+                    + " changed; `pharos cluster token` prints that of a node that has one,"
+                    + " and elsewhere makes up a new one, which all nodes then need",
+            "请在两个节点上设置相同的 pharos.cluster.secret，并重启被修改的节点；"
+                    + "在已有密钥的节点上执行 `pharos cluster token` 可输出其密钥，在其他节点上则会生成新密钥，须用于所有节点"),
     VERSION_CANNOT_JOIN(
             "version-cannot-join",
             "{place} runs a version that cannot work with this one: {reason}",

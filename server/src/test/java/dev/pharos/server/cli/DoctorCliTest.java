@@ -155,6 +155,7 @@ final class DoctorCliTest {
             assertThat(ofPorts(port, node.grpcPort()).text())
                     .contains("http-unreachable (127.0.0.1:" + port, "connection refused")
                     .doesNotContain("grpc-");
+            assertThat(ofPorts(port, grpcPort).text()).contains("http-").doesNotContain("grpc-");
             assertThat(ofPorts(node.grpcPort(), node.httpPort()).text())
                     .contains("http-unreachable", "https://", "grpc-unreachable")
                     .doesNotContain("start the node");
