@@ -23,13 +23,16 @@ die() {
 }
 
 # no_folder DIR FLAG: reports a folder that cannot be created or written; FLAG selects another one.
-no_folder() { die "the folder $1 cannot be written (expected: a folder of this user; $2 names another)"; }
+no_folder() {
+    die "the folder $1 cannot be written (folder-not-writable; remedy: make it a folder that this" \
+        "user can write to; or select another with $2)"
+}
 
 # no_room DIR: reports a folder in which files can be created but not written.
 no_room() {
     rm -f "$said"
-    die "nothing can be written in $1: as a rule the disk is full (expected: room for a node's log;" \
-        "df $(typed "$1") shows what there is)"
+    die "nothing can be written in $1: as a rule the disk is full (disk-full; remedy: make room on" \
+        "that disk, but remove no file of the data folder; df $(typed "$1") shows what there is)"
 }
 
 # Quotes a word for the shell, if necessary.
@@ -214,13 +217,15 @@ need_limits() {
     addresses=$(addresses)
     if [ "$addresses" != unlimited ] && [ "$addresses" -lt $((ADDRESS_LEAST_MB * 1024)) ]; then
         die "too little memory: ulimit -v gives a process $((addresses / 1024)) MB of addresses" \
-            "(expected: at least $ADDRESS_LEAST_MB MB; ulimit -v unlimited, before the start)"
+            "(too-little-memory; remedy: allow at least $ADDRESS_LEAST_MB MB: ulimit -v unlimited," \
+            "before the start)"
     fi
     # shellcheck disable=SC3045
     files=$(ulimit -H -n 2>/dev/null || say unlimited)
     if [ "$files" != unlimited ] && [ "$files" -lt "$FILES_LEAST" ]; then
-        die "ulimit -n gives a process $files open files and connections (expected: at least" \
-            "$FILES_LEAST to start, and one more for each client; ulimit -n 65536, before the start)"
+        die "ulimit -n gives a process $files open files and connections (too-few-open-files;" \
+            "remedy: allow at least $FILES_LEAST to start, and one more for each client:" \
+            "ulimit -n 65536, before the start)"
     fi
 }
 
@@ -375,9 +380,10 @@ give_up() {
 explain_failure() {
     ! grep -q '^pharos: ' "$said" || return 0
     memory="too little memory for the Java in $JAVA_HOME"
-    less="give this machine or container more, or set JVM_XMX to less"
+    remedy="too-little-memory; remedy:"
+    less="$remedy give this machine or container more, or set JVM_XMX to less"
     if grep -q 'OutOfMemoryError' "$said"; then
-        because="too little memory: $(reason OutOfMemoryError) (JVM_XMX makes the heap larger)"
+        because="too little memory: $(reason OutOfMemoryError) ($remedy JVM_XMX makes the heap larger)"
     elif grep -q "$NO_MEMORY" "$said"; then
         because="$memory: $(reason "$NO_MEMORY") ($less; ulimit -a shows what limits it)"
     elif [ "$1" = 137 ]; then

@@ -106,7 +106,7 @@ refuse_second() {
     START_OUT=
     stop="sh $(typed "$BIN/shutdown.sh")"
     [ -z "$HOME_ASKED" ] || stop="$stop --home $(typed "$NODE_HOME")"
-    die "a node already runs from $NODE_HOME: $(told) ($stop ends it)"
+    die "a node already runs from $NODE_HOME: $(told) (folder-locked; remedy: $stop ends it)"
 }
 
 start() {

@@ -93,7 +93,8 @@ final class ScriptTest {
                 .startsWith("running on " + data + ": pid ")
                 .containsPattern(", http .*:\\d+/nacos, grpc .*:\\d+$");
         assertThat(run("start", "--data", data.toString()).said())
-                .startsWith("pharos: a node already runs on " + data + ": pid ");
+                .startsWith("pharos: a node already runs on " + data + ": pid ")
+                .contains("(folder-locked; ");
 
         assertThat(run("stop", "--data", data.toString()).said()).startsWith("stopped: pid ");
         assertThat(run("status", "--data", data.toString()).code()).isEqualTo(3);
@@ -207,8 +208,9 @@ final class ScriptTest {
                 .isEqualTo(
                         "pharos: the folder "
                                 + data
-                                + " cannot be written (expected: a folder of this user; --data"
-                                + " names another)");
+                                + " cannot be written (folder-not-writable; remedy: make it a"
+                                + " folder that this user can write to; or select another with"
+                                + " --data)");
     }
 
     @Test

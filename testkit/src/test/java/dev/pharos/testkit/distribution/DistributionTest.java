@@ -78,7 +78,7 @@ final class DistributionTest {
             assertThat(second.status()).isEqualTo(1);
             assertThat(second.text())
                     .startsWith("pharos: a node already runs from ")
-                    .contains("pid " + pid + ", http ")
+                    .contains("pid " + pid + ", http ", "(folder-locked; ")
                     .contains(":" + port + "/nacos, grpc ")
                     .doesNotContain("\n");
             ProcessResult third = distribution.script(NO_VARIABLES, "startup.sh");
@@ -252,7 +252,7 @@ final class DistributionTest {
 
         assertThat(result.text())
                 .startsWith("pharos: nothing can be written in " + home.toRealPath() + "/logs: ")
-                .contains("the disk is full (expected: room for a node's log; df ")
+                .contains("the disk is full (disk-full; remedy: make room", "; df ")
                 .endsWith("\nstatus 1")
                 .hasLineCount(2);
     }

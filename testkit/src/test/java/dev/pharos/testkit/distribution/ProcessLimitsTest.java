@@ -31,6 +31,7 @@ final class ProcessLimitsTest {
                 limited("ulimit -v 1000000", Map.of(), home),
                 home,
                 "too little memory: ulimit -v gives a process 976 MB of addresses",
+                "(too-little-memory; ",
                 "ulimit -v unlimited");
     }
 
@@ -43,6 +44,7 @@ final class ProcessLimitsTest {
                 home,
                 "too little memory for the Java in ",
                 "Could not reserve enough space",
+                "(too-little-memory; ",
                 "JVM_XMX to less");
     }
 
@@ -60,6 +62,7 @@ final class ProcessLimitsTest {
                 limited("ulimit -n 100", Map.of(), home),
                 home,
                 "ulimit -n gives a process 100 open files",
+                "(too-few-open-files; ",
                 "ulimit -n 65536");
 
         ProcessResult few = limited("ulimit -n 600", Map.of(), home);
