@@ -17,8 +17,10 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds what would refuse or hamper the start of a node that is down. Unlike a start, it goes on
@@ -56,15 +58,22 @@ public final class StartFindings {
 
     static Optional<Finding> ofFailure(Exception failure, Path folder, Optional<Finding> space) {
         // Java has no type for ENOSPC. The full disk may also be another one, that of the logs.
-        if (String.valueOf(failure.getMessage()).contains("No space left on device")) {
+        if (Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(one -> String.valueOf(one.getMessage()).contains("No space left"))) {
             return space.filter(one -> one.kind() == FindingKind.DISK_FULL);
         }
-        if (failure instanceof AccessDeniedException denied && isIn(folder, denied.getFile())) {
-            return DataFolder.check(folder)
-                    .filter(one -> one.kind() == FindingKind.FOLDER_NOT_WRITABLE)
-                    .or(() -> Optional.of(notWritable(folder, denied)));
+        if (failure instanceof FindingException || !(failure instanceof IOException)) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        // A read-only folder fails at whatever is created in it first.
+        Optional<Finding> readOnly =
+                DataFolder.check(folder)
+                        .filter(one -> one.kind() == FindingKind.FOLDER_NOT_WRITABLE);
+        return readOnly.isEmpty()
+                        && failure instanceof AccessDeniedException denied
+                        && isIn(folder, denied.getFile())
+                ? Optional.of(notWritable(folder, denied))
+                : readOnly;
     }
 
     private static boolean isIn(Path folder, String file) {

@@ -6,6 +6,7 @@ import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings.Finding;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,16 @@ final class StartFindingsTest {
         assertThat(StartFindings.ofFailure(noSpace, folder, full)).isEqualTo(full);
         assertThat(StartFindings.ofFailure(noSpace, folder, Optional.empty())).isEmpty();
         assertThat(StartFindings.ofFailure(new IOException("torn"), folder, full)).isEmpty();
+    }
+
+    @Test
+    void blamesAnUnwritableFolderWhateverFailsInIt() throws IOException {
+        Path data = Files.createFile(folder.resolve("data"));
+
+        assertThat(
+                        StartFindings.ofFailure(new IOException("no log folder"), data)
+                                .map(Finding::name))
+                .contains("folder-not-writable");
     }
 
     @Test
