@@ -77,8 +77,8 @@ public enum FindingKind {
             "{place} is not reached: its port for nodes does not answer",
             "{place} 无法连接：其节点间通信端口没有响应",
             "see that its machine and process run, and that no firewall blocks that port (by"
-                    + " default 1000 below the HTTP port); if the port accepts connections, the node"
-                    + " is paused or another program has the port: run `pharos doctor` there",
+                    + " default 1000 below the HTTP port); if the port accepts connections, the"
+                    + " node is paused or another program has the port: run `pharos doctor` there",
             "请确认其机器和进程在运行，且防火墙未拦截该端口（默认为 HTTP 端口减 1000）；如果该端口接受连接，"
                     + "则节点已被暂停或端口被其他程序占用：请在该机器上执行 `pharos doctor`"),
     ENTRY_UNRESOLVED(
