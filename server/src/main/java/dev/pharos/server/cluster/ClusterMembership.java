@@ -475,7 +475,7 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
             NodeAddress own = stateFile.content().known().getOrDefault(self.id(), self.address());
             Finding finding = FindingKind.NODE_REMOVED.at(own, cluster, entryAt(own));
             formation = new ClusterFormation.Refuse(finding);
-            removedReason = Optional.of(new Fault.NoLeader(finding.cause(), finding.remedy()));
+            removedReason = Optional.of(new Fault.Unavailable(finding.cause(), finding.remedy()));
             LOG.info("no longer serving cluster={}", cluster);
         } else {
             formation = new ClusterFormation.Join(cluster);

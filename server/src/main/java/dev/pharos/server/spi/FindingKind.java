@@ -189,8 +189,8 @@ public enum FindingKind {
             "node {place} was removed from the cluster {cluster}",
             "节点 {place} 已从集群 {cluster} 中移除",
             "use another node, and stop this one; to take it back, add {entry} to the list of"
-                    + " a member",
-            "请改用其他节点并停止本节点；如需恢复，请将 {entry} 加入任一成员的列表"),
+                    + " all nodes",
+            "请改用其他节点并停止本节点；如需恢复，请将 {entry} 加入所有节点的列表"),
     NODE_DRAINING(
             "node-draining",
             "node {place} is drained",
