@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Status that each node sends to the others at regular intervals. Facts that never change are in
@@ -131,7 +132,7 @@ record NodeReport(
         out.each(voters, (o, id) -> o.text(id.value()));
         out.optional(memory, NodeReport::write);
         out.int32(level);
-        out.int32(trouble.kind().ordinal());
+        out.text(trouble.kind().name());
         out.text(trouble.text());
         out.optional(sentAtMillis, ByteWriter::int64);
         return out.toBytes();
@@ -176,10 +177,13 @@ record NodeReport(
 
     /** A kind of a later release counts as the worst one. */
     private static NodeTrouble trouble(ByteReader in) {
-        NodeTrouble.Kind[] kinds = NodeTrouble.Kind.values();
-        int kind = in.int32();
-        return new NodeTrouble(
-                kind >= 0 && kind < kinds.length ? kinds[kind] : NodeTrouble.Kind.LOG, in.text());
+        String name = in.text();
+        NodeTrouble.Kind kind =
+                Stream.of(NodeTrouble.Kind.values())
+                        .filter(one -> one.name().equals(name))
+                        .findFirst()
+                        .orElse(NodeTrouble.Kind.LOG);
+        return new NodeTrouble(kind, in.text());
     }
 
     private static SeedNodes nodes(ByteReader in) {
