@@ -97,7 +97,8 @@ final class NodeReportsTest {
         StateMemoryLimits memory = new StateMemoryLimits(1, 2, 3);
         byte[] now = report(Optional.of(memory)).encode();
         byte[] withoutTime = Arrays.copyOf(now, now.length - 1);
-        byte[] withoutTrouble = Arrays.copyOf(withoutTime, withoutTime.length - Integer.BYTES - 1);
+        int troubleBytes = 2 * Integer.BYTES + "NONE".length();
+        byte[] withoutTrouble = Arrays.copyOf(withoutTime, withoutTime.length - troubleBytes);
         byte[] withoutLevel = Arrays.copyOf(withoutTrouble, withoutTrouble.length - Integer.BYTES);
         byte[] first = Arrays.copyOf(withoutLevel, withoutLevel.length - 3 * Long.BYTES - 1);
 
