@@ -16,7 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Assumptions;
@@ -26,6 +29,8 @@ public enum EarlierRelease {
     FIRST("aeb6649", "dev.pharos.server.boot.Main"),
     LAST("9a5055dd", "dev.pharos.server.bootstrap.Main");
 
+    private static final Map<EarlierRelease, ServerBuild> BUILDS = new HashMap<>();
+
     private final String commit;
     private final String main;
 
@@ -34,8 +39,20 @@ public enum EarlierRelease {
         this.main = main;
     }
 
-    /** Compiles it against today's libraries. A clone without the whole history skips the test. */
+    /**
+     * Compiles it against today's libraries, once. A clone without the whole history skips the
+     * test.
+     */
     public ServerBuild build() throws Exception {
+        synchronized (BUILDS) { // test classes run side by side
+            if (!BUILDS.containsKey(this)) {
+                BUILDS.put(this, compile());
+            }
+            return Objects.requireNonNull(BUILDS.get(this));
+        }
+    }
+
+    private ServerBuild compile() throws Exception {
         Assumptions.assumeTrue(
                 run("git", "cat-file", "-e", commit + "^{commit}") == 0,
                 "this clone does not have the commit of that release");
