@@ -24,6 +24,9 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
     /** Time within which an election ends, unless the voters cannot reach each other. */
     public static final long ELECTION_MILLIS = 700;
 
+    /** With all members present, as after a handover, even a slow election ends with a leader. */
+    static final long HANDOVER_MILLIS = 2_000;
+
     /** A node that is added must first copy all data; clients wait for 3 s. */
     static final long ADDING_MILLIS = 2_500;
 
@@ -165,7 +168,7 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
                                 .with(Phrase.list(starting))
                         : ELECTION;
         return soon(
-                ELECTION_MILLIS,
+                missing.isEmpty() && starting.isEmpty() ? HANDOVER_MILLIS : ELECTION_MILLIS,
                 Phrase.clauses(List.of(detailed(step, membership, missing), count)));
     }
 
