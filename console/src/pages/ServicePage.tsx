@@ -99,6 +99,8 @@ function Summary({ place, service }: Props) {
   });
   const counts = instances.data?.service;
   const count = counts?.instanceCount ?? 0;
+  // The server derives the kind from the instances, so a service without any has none.
+  const kind = service.ephemeral === false ? t('Persistent') : t('Ephemeral');
 
   const remove = () =>
     confirm({
@@ -161,7 +163,7 @@ function Summary({ place, service }: Props) {
           {
             key: 'kind',
             label: t('Kind'),
-            children: service.ephemeral === false ? t('Persistent') : t('Ephemeral'),
+            children: count === 0 ? '–' : kind,
           },
         ]}
       />
