@@ -268,7 +268,8 @@ public enum FindingKind {
             "{remedies}"),
     MAJORITY_AWAY(
             "no-majority",
-            "this node reaches no majority of the members, and refuses writes that need one: {missing}",
+            "this node reaches no majority of the members, and refuses writes that need one:"
+                    + " {missing}",
             "本节点拒绝需要过半数成员的写入：{missing}",
             "start the missing nodes, or repair the network between them. If most are gone"
                     + " for good, stop this node, and run `pharos backup last.backup` and"
