@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +70,20 @@ final class ProcessLimitsTest {
         distribution.script(Map.of(), "shutdown.sh", "--home", home.toString());
         assertThat(few.status()).as(few.text()).isZero();
         assertThat(few.text()).contains("this process may open 600 files and connections");
+    }
+
+    @Test
+    @Tag("all")
+    void startsWithoutAFindingAfterTheRemediesForLimits(@TempDir Path home) throws Exception {
+        // A process cannot raise its hard limits without a privilege that containers often lack.
+        String limits =
+                "ulimit -S -v 1000000 && ulimit -v unlimited"
+                        + " && { ulimit -n 65536 || ulimit -n 4096; }";
+        ProcessResult result = limited(limits, Map.of(), home);
+        distribution.script(Map.of(), "shutdown.sh", "--home", home.toString());
+
+        assertThat(result.status()).as(result.text()).isZero();
+        assertThat(result.text()).doesNotContain("too-little-memory", "too-few-open-files");
     }
 
     @Test
