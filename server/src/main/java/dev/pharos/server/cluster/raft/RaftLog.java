@@ -268,6 +268,10 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     /** Starts to be a member of a group of several, founded by these nodes. */
     void beginInGroup(List<String> founders) throws IOException {
         begin(founders);
+        if (leaderTracker
+                .leads()) { // it was elected while it started, before there was a member to ask
+            noteMembers();
+        }
         startSnapshots();
         monitor.orElseThrow().start(member().orElseThrow());
     }
@@ -506,16 +510,18 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
      */
     void onLeadershipBegin(long term) {
         leaderTracker.becomeLeader(term);
-        // the library does not report the members at a start
-        clusterParts
-                .flatMap(_ -> member())
-                .ifPresent(
-                        own ->
-                                leaderTracker.members(
-                                        own.voters().stream().map(NodeId::new).toList()));
+        noteMembers();
         proposals.retrySentBefore(term);
         backlog.completeWhenApplied(ready);
         clusterParts.ifPresent(all -> all.group().announceCommit());
+    }
+
+    /** The library reports changes of the members, but not those that a leader begins with. */
+    private void noteMembers() {
+        if (clusterParts.isPresent()) {
+            member().map(own -> own.voters().stream().map(NodeId::new).toList())
+                    .ifPresent(leaderTracker::members);
+        }
     }
 
     /** Called when all entries that are committed by now have been handed over. */
