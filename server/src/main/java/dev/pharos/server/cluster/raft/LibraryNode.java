@@ -55,6 +55,18 @@ final class LibraryNode extends NodeImpl {
         }
     }
 
+    /** Runs a task under the library's lock, if this node leads. Blocks. */
+    void whileLeading(Runnable task) {
+        writeLock.lock();
+        try {
+            if (isLeader(false)) {
+                task.run();
+            }
+        } finally {
+            writeLock.unlock();
+        }
+    }
+
     private boolean tryLock() {
         try {
             return readLock.tryLock(isLockStuck ? 0 : LOCK_WAIT_MILLIS, TimeUnit.MILLISECONDS);

@@ -93,23 +93,26 @@ public final class RaftMember implements AutoCloseable {
         prepare(settings, dependencies.disk());
         VoteStorage votes = VoteStorage.open(dependencies.disk(), dependencies.votes());
         requireLog(settings, votes);
+        PeerId self = peer(settings.self());
+        LibraryNode node = new LibraryNode(GROUP, self);
         RaftRpcClient.MemberOptions options =
-                new RaftRpcClient.MemberOptions(votes, dependencies.transport());
+                new RaftRpcClient.MemberOptions(
+                        votes, dependencies.transport(), new SnapshotWatchdog(node));
         RaftStorageFactory raftStorageFactory =
                 new RaftStorageFactory(dependencies.storage(), votes);
         options.setServiceFactory(raftStorageFactory);
         options.setFsm(dependencies.machine());
         configure(options, settings);
-        PeerId self = peer(settings.self());
         NodeManager.getInstance().addAddress(self.getEndpoint());
-        RaftMember member =
-                new RaftMember(new LibraryNode(GROUP, self), raftStorageFactory, settings);
+        RaftMember member = new RaftMember(node, raftStorageFactory, settings);
         try {
             member.init(options);
             if (member.voters().size() > 1) { // a group of one has committed its whole log
                 dependencies.replay().run();
             }
             dependencies.transport().serve(member.node, votes);
+            // Elections begin only now: a leader would apply entries while they are replayed.
+            member.expectLeader(settings.electionTimeout());
             return member;
         } catch (IOException e) {
             member.close();
@@ -127,7 +130,7 @@ public final class RaftMember implements AutoCloseable {
      * of elections back, and that of votes repeats the election.
      */
     private void init(RaftRpcClient.MemberOptions options) throws IOException {
-        int electionTimeoutMillis = options.getElectionTimeoutMs();
+
         options.getRaftOptions().setStepDownWhenVoteTimedout(false);
         try {
             if (!node.init(options)) {
@@ -142,7 +145,6 @@ public final class RaftMember implements AutoCloseable {
         } finally {
             options.getRaftOptions().setStepDownWhenVoteTimedout(true);
         }
-        node.resetElectionTimeoutMs(electionTimeoutMillis);
     }
 
     /**

@@ -10,12 +10,15 @@ import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -32,15 +35,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class RaftRpcClient implements RpcClient {
     private @Nullable MemberOptions options;
+    private volatile @Nullable ReplicatorGroup replicators;
 
     /** The library's options of one node, and what the client of that node needs besides. */
     static final class MemberOptions extends NodeOptions {
         private final VoteStorage votes;
         private final RaftTransport transport;
+        private final SnapshotWatchdog watchdog;
 
-        MemberOptions(VoteStorage votes, RaftTransport transport) {
+        MemberOptions(VoteStorage votes, RaftTransport transport, SnapshotWatchdog watchdog) {
             this.votes = votes;
             this.transport = transport;
+            this.watchdog = watchdog;
         }
 
         VoteStorage votes() {
@@ -82,7 +88,9 @@ final class RaftRpcClient implements RpcClient {
     public void closeConnection(Endpoint endpoint) {}
 
     @Override
-    public void registerConnectEventListener(ReplicatorGroup replicatorGroup) {}
+    public void registerConnectEventListener(ReplicatorGroup replicatorGroup) {
+        replicators = replicatorGroup;
+    }
 
     @Override
     public Object invokeSync(
@@ -128,11 +136,12 @@ final class RaftRpcClient implements RpcClient {
         try {
             persistVote(request);
             Duration timeout = Duration.ofMillis(timeoutMillis);
-            var _ =
-                    options()
-                            .transport()
-                            .send(endpoint.getIp(), (Message) request, timeout)
-                            .whenComplete((answer, failure) -> complete(callback, answer, failure));
+            CompletionStage<Message> sent =
+                    options().transport().send(endpoint.getIp(), (Message) request, timeout);
+            if (request instanceof InstallSnapshotRequest transfer) {
+                options().watchdog.watch(Objects.requireNonNull(replicators), transfer, sent);
+            }
+            var _ = sent.whenComplete((answer, failure) -> complete(callback, answer, failure));
         } catch (IOException e) {
             throw new RemotingException(e);
         }

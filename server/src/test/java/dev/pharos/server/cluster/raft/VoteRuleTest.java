@@ -66,6 +66,20 @@ final class VoteRuleTest {
         }
     }
 
+    /** As the leader it would apply entries at the same time as the replay. */
+    @Test
+    void asksForNoVotesWhileItReplaysItsLog() throws Exception {
+        Snapped disk = new Snapped(folder.resolve("before"), folder.resolve("after"));
+        Runnable replay =
+                () ->
+                        await().during(Duration.ofSeconds(1))
+                                .atMost(Duration.ofSeconds(30))
+                                .until(disk.asked::isEmpty);
+        try (RaftMember _ = start(disk.before, files(disk.before), disk, replay)) {
+            await().until(() -> !disk.asked.isEmpty());
+        }
+    }
+
     @Test
     void refusesALogWithoutVotes() throws Exception {
         Files.createDirectories(folder.resolve("log"));
@@ -179,6 +193,11 @@ final class VoteRuleTest {
 
     private static RaftMember start(Path folder, Disk votes, RaftTransport transport)
             throws IOException {
+        return start(folder, votes, transport, () -> {});
+    }
+
+    private static RaftMember start(
+            Path folder, Disk votes, RaftTransport transport, Runnable replay) throws IOException {
         StateMachineAdapter machine =
                 new StateMachineAdapter() {
                     @Override
@@ -197,7 +216,7 @@ final class VoteRuleTest {
                 settings,
                 new RaftMember.Dependencies(
                         machine,
-                        () -> {},
+                        replay,
                         new InMemoryLogStorage(),
                         votes,
                         transport,
