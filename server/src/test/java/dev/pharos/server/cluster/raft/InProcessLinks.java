@@ -21,6 +21,8 @@ public final class InProcessLinks implements AutoCloseable {
     private final Map<NodeId, End> ends = new ConcurrentHashMap<>();
     private final Set<Way> cut = ConcurrentHashMap.newKeySet();
 
+    private final Map<Way, List<Runnable>> heldAnswers = new ConcurrentHashMap<>();
+
     private record Way(NodeId from, NodeId to) {}
 
     /** Connects a node anew: the handlers that it had before are removed. */
@@ -48,6 +50,13 @@ public final class InProcessLinks implements AutoCloseable {
         cut.add(new Way(from, to));
     }
 
+    /**
+     * Holds the answers in this direction back; each one in the list is delivered when it is run.
+     */
+    List<Runnable> holdAnswers(NodeId from, NodeId to) {
+        return heldAnswers.computeIfAbsent(new Way(from, to), _ -> new CopyOnWriteArrayList<>());
+    }
+
     void isolate(NodeId node) {
         for (NodeId other : ends.keySet()) {
             cut(node, other);
@@ -57,6 +66,7 @@ public final class InProcessLinks implements AutoCloseable {
 
     void heal() {
         cut.clear();
+        heldAnswers.clear();
     }
 
     /** Tells {@code node} that its connection to {@code other} is broken, or is there again. */
@@ -147,7 +157,10 @@ public final class InProcessLinks implements AutoCloseable {
                                         if (cut.contains(new Way(self, from))) {
                                             return;
                                         }
-                                        if (failure == null) {
+                                        List<Runnable> held = heldAnswers.get(new Way(self, from));
+                                        if (failure == null && held != null) {
+                                            held.add(() -> answer.complete(said));
+                                        } else if (failure == null) {
                                             answer.complete(said);
                                         } else {
                                             answer.completeExceptionally(failure);

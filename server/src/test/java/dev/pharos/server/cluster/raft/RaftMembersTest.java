@@ -152,6 +152,37 @@ final class RaftMembersTest {
         await().until(() -> back.status().role() == RaftRole.FOLLOWER);
     }
 
+    /** The library forgets the transfer, and without help sends only heartbeats from then on. */
+    @Test
+    void catchesUpWhenTheRefusalOfAProbeArrivesDuringASnapshot() throws Exception {
+        group = new ThreeMembersInProcess(folder, EACH_TEN, Duration.ofSeconds(30));
+        group.addMembers();
+        RaftLog leader = group.member(1).log();
+        RecordingState behind = group.member(2).recordingState();
+        group.hub().cut(group.id(0), group.id(2));
+        answer(leader.append(remove("missed")));
+        List<Runnable> held = group.hub().holdAnswers(group.id(2), group.id(1));
+        answer(group.member(0).log().transferLeadership(group.id(1)));
+        await("answers to the vote, a probe and a heartbeat").until(() -> held.size() == 3);
+
+        for (int i = 0; i < 2; i++) { // the second snapshot cuts the log
+            answer(leader.append(remove("n" + i)));
+            answer(leader.takeSnapshot());
+        }
+        held.get(2).run();
+        await().until(() -> behind.restored() > 0);
+        held.get(1).run();
+        group.hub().heal();
+        held.forEach(Runnable::run);
+
+        answer(leader.append(remove("after")));
+        await().until(() -> behind.applied().contains("after"));
+
+        // Otherwise the leader would wait an election timeout for a successor when it is closed.
+        group.change(raft -> raft.remove(group.id(0)));
+        group.change(raft -> raft.remove(group.id(2)));
+    }
+
     /** Making a small disk takes the right to mount; without it the test is skipped. */
     @Test
     void resendsASnapshotWhenTheFullDiskHasSpace() throws Exception {
