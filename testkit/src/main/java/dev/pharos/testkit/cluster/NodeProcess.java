@@ -21,16 +21,12 @@ import org.awaitility.core.ConditionTimeoutException;
  * <p>Its output goes to {@code node.log} in its folder, whose end is part of each failure message.
  */
 public final class NodeProcess implements AutoCloseable {
-    /**
-     * Test processes do not live long enough to gain from the second compiler, or from compiling
-     * early.
-     */
+    /** Test processes do not live long enough to gain from the second compiler. */
     static final List<String> FLAGS =
             List.of(
                     "-Xmx256m",
                     "-XX:+UseSerialGC",
                     "-XX:TieredStopAtLevel=1",
-                    "-XX:CompileThresholdScaling=5",
                     "-XX:-UsePerfData",
                     "--enable-native-access=ALL-UNNAMED",
                     "--sun-misc-unsafe-memory-access=allow",
