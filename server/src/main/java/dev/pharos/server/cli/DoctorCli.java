@@ -78,7 +78,7 @@ final class DoctorCli implements Callable<Integer> {
                     .map(FindingKind::code)
                     .collect(Collectors.toUnmodifiableSet());
 
-    /** What was found, and whether a node has answered. */
+    /** The findings, and whether a node has answered. */
     private record Report(boolean isRunning, List<JsonObject> findings) {}
 
     /** Asks a node for its health. */

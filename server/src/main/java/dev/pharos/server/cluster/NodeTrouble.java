@@ -8,7 +8,7 @@ package dev.pharos.server.cluster;
 record NodeTrouble(Kind kind, String text) {
     static final NodeTrouble NONE = new NodeTrouble(Kind.NONE, "");
 
-    /** What is in trouble. The names are part of the reports between nodes. */
+    /** The part in trouble. The names are part of the reports between nodes. */
     enum Kind {
         NONE,
         /** An operator has drained the node. */
