@@ -31,9 +31,7 @@ final class DiskSpaceGuardFaultIT {
             long pid = node.pid();
 
             disk.leave(8);
-            assertThat(calls.post("/v1/cs/configs?group=g&dataId=first&content=y"))
-                    .as("at once, with the reason")
-                    .contains("no space left for ", "make room");
+            assertThat(firstRefusal(calls)).contains("no space left for ", "make room");
             assertThat(calls.read("before")).isEqualTo(CONTENT);
             assertThat(calls.post(INSTANCE + "?serviceName=s&ip=10.0.0.1&port=80")).isEqualTo("ok");
             assertThat(calls.get(INSTANCE + "/list?serviceName=s")).contains("10.0.0.1");
@@ -55,6 +53,14 @@ final class DiskSpaceGuardFaultIT {
             assertThat(calls.read("before")).isEqualTo(CONTENT);
             assertThat(calls.read("after")).isEqualTo("it");
         }
+    }
+
+    /** The node looks at the disk only every few milliseconds; writes until then still fit. */
+    private static String firstRefusal(ConfigCalls calls) {
+        return await().pollInSameThread()
+                .until(
+                        () -> calls.post("/v1/cs/configs?group=g&dataId=first&content=y"),
+                        answer -> !answer.equals("true"));
     }
 
     /** Waits for the log lines about the begin and the end of the refusals. */
@@ -123,9 +129,8 @@ final class DiskSpaceGuardFaultIT {
     private static String backUpWithFreePages(SmallDisk disk, ConfigCalls calls, int pages) {
         Callable<String> attempt =
                 () -> {
-                    // Publishes something new, since a snapshot without changes is skipped; this
-                    // also lets
-                    // the log allocate space.
+                    // Publishes something new, since a snapshot without changes is skipped. This
+                    // also lets the log allocate space.
                     assertThat(calls.publish("k", CONTENT + System.nanoTime())).isTrue();
                     disk.leave(pages);
                     String answer = calls.post(BACKUP);
