@@ -6,7 +6,7 @@
 # Custom settings belong in /home/nacos/init.d/custom.properties. Port 7848 is for other nodes.
 FROM debian:12-slim
 
-ARG VERSION=0.1.0-SNAPSHOT
+ARG VERSION=0.3.0
 ARG PLATFORM=linux-x86_64
 ADD pharos-server-${VERSION}-${PLATFORM}.tar.gz /home/
 RUN mv "/home/pharos-server-${VERSION}" /home/nacos \

@@ -33,29 +33,18 @@
         <fileSet>
             <directory>../docs</directory>
             <outputDirectory>docs</outputDirectory>
-            <includes>
-                <include>accounts.md</include>
-                <include>cluster.md</include>
-                <include>console.md</include>
-                <include>endpoints.md</include>
-                <include>openapi.json</include>
-                <include>migration.md</include>
-                <include>mysql.md</include>
-                <include>operating.md</include>
-                <include>settings.md</include>
-                <include>troubleshooting.md</include>
-            </includes>
+            <excludes>
+                <exclude>architecture.md</exclude>
+                <exclude>decisions/**</exclude>
+            </excludes>
             <fileMode>0644</fileMode>
         </fileSet>
         <fileSet>
             <directory>../deploy</directory>
             <outputDirectory>deploy</outputDirectory>
-            <includes>
-                <include>Dockerfile</include>
-                <include>haproxy.cfg</include>
-                <include>nginx.conf</include>
-                <include>pharos.service</include>
-            </includes>
+            <excludes>
+                <exclude>README.md</exclude>
+            </excludes>
             <fileMode>0644</fileMode>
         </fileSet>
         <fileSet>

@@ -215,7 +215,7 @@ final class DistributionTest {
         assertThat(folder.resolve("docs/endpoints.md")).isNotEmptyFile();
         assertThat(folder.resolve("deploy/pharos.service")).isNotEmptyFile();
         try (Stream<Path> documents = Files.list(folder.resolve("docs"))) {
-            for (Path document : documents.toList()) {
+            for (Path document : documents.filter(Files::isRegularFile).toList()) {
                 LINK.matcher(Files.readString(document))
                         .results()
                         .forEach(
