@@ -288,10 +288,8 @@ takes_archive() {
         "$JAVA_HOME/bin/java" "-XX:AOTCache=$archive" -cp "$classpath" $flags -version >/dev/null 2>&1
 }
 
-# run_node LIB WORD...: replaces this process by a node. Crash reports of the JVM go to LOGS. Two
-# features of Netty are off: events for the flight recorder, which take a tenth of the start, and
-# the search for leaked buffers, which takes a sixteenth of a request; tests have it on. The Raft
-# library uses the signal USR2, with which the flight recorder samples threads, so the JVM gets
+# run_node LIB WORD...: replaces this process by a node. Crash reports of the JVM go to LOGS. The
+# Raft library uses the signal USR2, with which the flight recorder samples threads, so the JVM gets
 # another signal for that.
 run_node() {
     node_lib=$1
@@ -301,7 +299,6 @@ run_node() {
     export _JAVA_SR_SIGNUM=40
     run_java "$node_lib" node "$(memory_flags) $(collector_flag) -XX:+ExitOnOutOfMemoryError
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
-        -Dio.netty.jfr.enabled=false -Dio.netty.leakDetection.level=disabled
         $(trim_flag) $(debug_flag) $(said_to_jvm)" "$@"
 }
 

@@ -61,12 +61,7 @@ read_flags() {
                 ;;
         esac
         case $1 in
-            -m) rest -m "$2" ;;
-            -f) rest "-Dnacos.functionMode=$2" ;;
-            -s) rest "-Dnacos.server.jar=$2" ;;
-            -p) rest "-DembeddedStorage=$2" ;;
-            -d) rest "-Dnacos.deployment.type=$2" ;;
-            -c) rest "-Dnacos.member.list=$2" ;;
+            -m | -f | -s | -p | -d | -c) rest "$1" "$2" ;;
             --home) HOME_ASKED=$2 ;;
             --port | --conf | --set) of_node "$1=$2" ;;
             -D?*=* | --port=* | --conf=* | --set=*)

@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap;
 
+
 import dev.pharos.server.settings.SettingKeys;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,8 @@ sealed interface Arguments {
               --conf FILE      settings file (conf/application.properties, if it exists)
               --set KEY=VALUE  set any setting; the same as -DKEY=VALUE
               -m MODE          standalone or cluster, key nacos.standalone
+              -c HOST:PORT,... the nodes of a cluster, instead of conf/cluster.conf
+              -p embedded      keep configurations in the data folder, although db.num is set
               --report FILE    also write the reason to FILE when the node cannot start
               --version        print the version
               --help           print this help
@@ -72,7 +75,23 @@ sealed interface Arguments {
 
     /** Parses the flags of {@code start} in order. */
     final class Flags {
-        private static final List<String> NAMES =
+        /**
+         * Flags of Nacos' start scripts that are short for a setting. Their values may be empty.
+         */
+        private static final Map<String, String> SETTINGS =
+                Map.of(
+                        "-f",
+                        "nacos.functionMode",
+                        "-s",
+                        "nacos.server.jar",
+                        "-p",
+                        "embeddedStorage",
+                        "-d",
+                        "nacos.deployment.type",
+                        "-c",
+                        SettingKeys.MEMBER_LIST.name());
+
+        private static final List<String> OTHERS =
                 List.of(
                         "--port",
                         "--data",
@@ -113,13 +132,18 @@ sealed interface Arguments {
             }
             int equals = argument.startsWith("--") ? argument.indexOf('=') : -1;
             String name = equals < 0 ? argument : argument.substring(0, equals);
-            if (!NAMES.contains(name)) {
+            if (!SETTINGS.containsKey(name) && !OTHERS.contains(name)) {
                 return Optional.of("unknown flag: " + name + " (see --help)");
             }
             if (equals < 0 && next == words.size()) {
                 return Optional.of(name + ": a value is missing (see --help)");
             }
             String value = equals < 0 ? words.get(next++) : argument.substring(equals + 1);
+            String key = SETTINGS.get(name);
+            if (key != null) {
+                set.put(key, value);
+                return Optional.empty();
+            }
             if (value.isEmpty()) {
                 return Optional.of(name + ": a value is missing (see --help)");
             }

@@ -5,6 +5,8 @@ import static java.nio.file.StandardOpenOption.CREATE;
 
 import dev.pharos.core.access.User;
 import dev.pharos.server.bootstrap.folder.DataFolder;
+import dev.pharos.server.bootstrap.folder.StopFile;
+import dev.pharos.server.files.Platform;
 import dev.pharos.server.logging.LogText;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.LoggerFactory;
@@ -79,12 +82,17 @@ public final class Main {
 
     private int run(Arguments.Start start) throws InterruptedException {
         System.setProperty(NAMES_KEPT, NAMES_KEPT_SECONDS);
+        turnOffNettyDiagnostics();
+        StopFile stopFile = new StopFile(Path.of(start.data()));
         try {
             Path home = Path.of(System.getProperty(LoadedSettings.HOME, ""));
             LoadedSettings loaded = new SettingsLoader(start, home).read();
             NodeRunner node =
                     NodeRunner.start(loaded, Path.of(start.data()), this::stopAfterFailure);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> end(node), "pharos-end"));
+            stopFile
+                    .delete(); // left by an interrupted request; one that still waits creates it
+                               // again
             Optional<FirstLoginFile> loginFile =
                     start.firstLogin().map(file -> new FirstLoginFile(Path.of(file)));
             if (loginFile.isPresent()) {
@@ -104,8 +112,26 @@ public final class Main {
             }
             return CANNOT_START;
         }
-        ending.await();
+        awaitEnd(stopFile);
         return code.get();
+    }
+
+    /**
+     * Events for the flight recorder take a tenth of the start, and the search for leaked buffers a
+     * sixteenth of a request. Flags of the JVM turn them on again.
+     */
+    private static void turnOffNettyDiagnostics() {
+        System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
+        System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
+    }
+
+    private void awaitEnd(StopFile stopFile) throws InterruptedException {
+        if (!Platform.IS_WINDOWS) {
+            ending.await();
+            return;
+        }
+        while (!stopFile.exists()
+                && !ending.await(StopFile.INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {}
     }
 
     /**
@@ -148,8 +174,14 @@ public final class Main {
         System.out.flush();
     }
 
-    /** Returns whether standard output goes to the journal of systemd, or to a file (on Linux). */
+    /**
+     * Returns whether standard output goes to a file or the journal of systemd; on Windows, to
+     * anything but a terminal.
+     */
     private static boolean isOutputLogged() {
+        if (Platform.IS_WINDOWS) {
+            return !Platform.hasTerminal();
+        }
         return System.getenv("JOURNAL_STREAM") != null
                 || Files.isRegularFile(Path.of("/proc/self/fd/1"));
     }

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.server.bootstrap.Banner;
 import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.files.Platform;
 import dev.pharos.server.logging.LogText;
 import java.io.PrintWriter;
+import java.nio.charset.Charset;
 import java.util.List;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -75,8 +77,11 @@ public final class CliMain {
     CliMain() {}
 
     public static void main(String[] words) {
-        PrintWriter out = new PrintWriter(System.out, true, UTF_8);
-        PrintWriter err = new PrintWriter(System.err, true, UTF_8);
+        // A terminal of Windows shows its own code page, such as GBK.
+        Charset charset =
+                Platform.IS_WINDOWS && Platform.hasTerminal() ? System.out.charset() : UTF_8;
+        PrintWriter out = new PrintWriter(System.out, true, charset);
+        PrintWriter err = new PrintWriter(System.err, true, charset);
         System.exit(commandLine(out, err).execute(words));
     }
 

@@ -1,5 +1,8 @@
 package dev.pharos.server.files;
 
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -12,9 +15,16 @@ import java.util.stream.Stream;
 public final class FileUtils {
     private FileUtils() {}
 
-    /** Makes a file durable; of a folder, the created, renamed and deleted entries. */
+    /**
+     * Makes a file durable; of a folder, the created, renamed and deleted entries. Windows cannot
+     * sync a folder, and silently skips a file that is only open for reading.
+     */
     public static void sync(Path fileOrFolder) throws IOException {
-        try (FileChannel channel = FileChannel.open(fileOrFolder)) {
+        if (Platform.IS_WINDOWS && Files.isDirectory(fileOrFolder)) {
+            return;
+        }
+        try (FileChannel channel =
+                FileChannel.open(fileOrFolder, Platform.IS_WINDOWS ? WRITE : READ)) {
             channel.force(true);
         }
     }

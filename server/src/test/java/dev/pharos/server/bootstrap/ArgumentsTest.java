@@ -45,6 +45,31 @@ final class ArgumentsTest {
     }
 
     @Test
+    void turnsTheFlagsOfNacosIntoSettings() {
+        assertThat(
+                        parse(
+                                "start",
+                                "-f",
+                                "config",
+                                "-p",
+                                "embedded",
+                                "-c",
+                                "a:1,b:2",
+                                "-s",
+                                "",
+                                "-d",
+                                "merged"))
+                .isEqualTo(
+                        parse(
+                                "start",
+                                "-Dnacos.functionMode=config",
+                                "-DembeddedStorage=embedded",
+                                "-Dnacos.member.list=a:1,b:2",
+                                "-Dnacos.server.jar=",
+                                "-Dnacos.deployment.type=merged"));
+    }
+
+    @Test
     void errorNamesTheInvalidArgument() {
         assertThat(parse()).isEqualTo(wrong("no command (expected: start; see --help)"));
         assertThat(parse("run"))

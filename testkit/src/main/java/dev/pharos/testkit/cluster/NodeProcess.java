@@ -30,7 +30,7 @@ public final class NodeProcess implements AutoCloseable {
                     "-XX:-UsePerfData",
                     "--enable-native-access=ALL-UNNAMED",
                     "--sun-misc-unsafe-memory-access=allow",
-                    "-Dio.netty.jfr.enabled=false");
+                    "-Dio.netty.leakDetection.level=simple");
 
     /** Eight nodes that start at once on two busy cores have taken more than 30 s. */
     private static final Duration READY = Duration.ofMinutes(5);

@@ -49,6 +49,13 @@ public final class DataFolder implements AutoCloseable {
     private static final String LOCK = "pharos.lock";
     private static final String LOCAL_URL = "asked at ";
     private static final int NOTE_MAX = 1024;
+
+    /**
+     * Behind the note, because Windows lets no other process read locked bytes. Earlier releases
+     * lock the whole file, and so this byte too.
+     */
+    private static final long LOCKED_BYTE = NOTE_MAX;
+
     private static final int ATTEMPTS_MAX = 10;
     private static final long RETRY_NANOS = 20_000_000;
     private static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
@@ -313,20 +320,29 @@ public final class DataFolder implements AutoCloseable {
      * @throws IOException when the node is not ready yet or the file cannot be read
      */
     public static Optional<String> runningNodeUrl(Path path) throws IOException {
+        Optional<String> note = runningNodeNote(path);
+        if (note.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> lines = note.get().lines().toList();
+        if (lines.size() < 2 || !lines.get(1).startsWith(LOCAL_URL)) {
+            throw new IOException(
+                    "the node on " + path + " is not ready yet: " + String.join(", ", lines));
+        }
+        return Optional.of(lines.get(1).substring(LOCAL_URL.length()));
+    }
+
+    /**
+     * Returns what the node that runs on a folder has noted, beginning with its pid; empty if none
+     * runs.
+     */
+    public static Optional<String> runningNodeNote(Path path) throws IOException {
         Path file = path.resolve(LOCK);
         if (!Files.exists(file)) {
             return Optional.empty();
         }
         try (FileChannel channel = FileChannel.open(file, READ)) {
-            if (isFree(channel)) {
-                return Optional.empty();
-            }
-            List<String> lines = text(channel).lines().toList();
-            if (lines.size() < 2 || !lines.get(1).startsWith(LOCAL_URL)) {
-                throw new IOException(
-                        "the node on " + path + " is not ready yet: " + String.join(", ", lines));
-            }
-            return Optional.of(lines.get(1).substring(LOCAL_URL.length()));
+            return isFree(channel) ? Optional.empty() : Optional.of(text(channel));
         } catch (FileSystemException e) {
             throw new IOException(
                     file
@@ -361,7 +377,7 @@ public final class DataFolder implements AutoCloseable {
 
     private @Nullable FileLock tryLock() throws IOException {
         try {
-            return lock.tryLock();
+            return lock.tryLock(LOCKED_BYTE, 1, false);
         } catch (OverlappingFileLockException _) {
             return null; // locked by another node in this process
         }
@@ -369,7 +385,7 @@ public final class DataFolder implements AutoCloseable {
 
     /** Returns whether no node holds the lock. */
     private static boolean isFree(FileChannel channel) throws IOException {
-        try (FileLock mine = channel.tryLock(0, Long.MAX_VALUE, true)) {
+        try (FileLock mine = channel.tryLock(LOCKED_BYTE, 1, true)) {
             return mine != null;
         } catch (OverlappingFileLockException _) {
             return false; // locked by a node in this process
@@ -399,7 +415,7 @@ public final class DataFolder implements AutoCloseable {
         try {
             return text(lock).lines().findFirst().orElse("");
         } catch (IOException _) {
-            return ""; // some systems do not allow reading a locked file
+            return ""; // on Windows, another program may have locked these bytes
         }
     }
 }

@@ -251,10 +251,10 @@ final class HistoryBodyFile {
     HistoryBodyFile compact() throws IOException {
         String unborn = name() + TEMPORARY;
         Files.deleteIfExists(disk.folder().resolve(unborn));
+        long at = HistoryFileHeader.BYTES;
         try (FileChannel old = FileChannel.open(path(), READ);
                 Disk.OpenFile openFile = disk.open(unborn)) {
             openFile.write(HistoryFileHeader.of(first), 0);
-            long at = HistoryFileHeader.BYTES;
             int count = count(old);
             IntBuffer offsets = IntBuffer.allocate(count);
             for (int i = live.nextSetBit(0); i >= 0 && i < count; i = live.nextSetBit(i + 1)) {
@@ -270,12 +270,13 @@ final class HistoryBodyFile {
                 at += record.limit();
             }
             openFile.write(index(offsets, count), at);
-            HistoryBodyFile smaller = new HistoryBodyFile(disk, first, at, null);
-            smaller.live.or(live);
-            smaller.liveBytes = liveBytes;
-            Files.move(disk.folder().resolve(unborn), path(), ATOMIC_MOVE, REPLACE_EXISTING);
-            return smaller;
         }
+        // Only now, because Windows does not replace an open file.
+        Files.move(disk.folder().resolve(unborn), path(), ATOMIC_MOVE, REPLACE_EXISTING);
+        HistoryBodyFile smaller = new HistoryBodyFile(disk, first, at, null);
+        smaller.live.or(live);
+        smaller.liveBytes = liveBytes;
+        return smaller;
     }
 
     private static ByteBuffer index(IntBuffer offsets, int count) {

@@ -49,15 +49,12 @@ final class Segment implements Closeable {
     /** Creates a file with a header and no record. It gets its name when the header is durable. */
     static Segment create(Disk disk, SegmentName name) throws IOException {
         String unborn = name.file() + TEMPORARY;
-        Disk.OpenFile openFile = disk.open(unborn);
-        try {
+        try (Disk.OpenFile openFile = disk.open(unborn)) {
             openFile.truncate(0);
             openFile.write(name.header(), 0);
             openFile.sync();
-            disk.rename(unborn, name.file());
-        } finally {
-            openFile.close();
         }
+        disk.rename(unborn, name.file());
         return open(disk, new SegmentScanner.Part(name, Optional.empty(), (_, _) -> {}));
     }
 
