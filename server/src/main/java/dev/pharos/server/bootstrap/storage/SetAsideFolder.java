@@ -58,7 +58,7 @@ record SetAsideFolder(Path path) {
         Path folder = Files.createDirectory(path.resolve(TIME.format(now)));
         try {
             for (Map.Entry<String, List<Configuration>> file : files.entrySet()) {
-                write(folder.resolve(file.getKey()), file.getValue());
+                write(unused(folder, file.getKey()), file.getValue());
             }
         } catch (IOException e) {
             FileUtils.delete(folder); // the caller tries again
@@ -67,6 +67,15 @@ record SetAsideFolder(Path path) {
         FileUtils.sync(folder);
         FileUtils.sync(path);
         return folder;
+    }
+
+    /** On Windows and macOS, namespaces that differ only in case would share a file. */
+    private static Path unused(Path folder, String name) {
+        Path file = folder.resolve(name);
+        for (int number = 2; Files.exists(file); number++) {
+            file = folder.resolve(number + "." + name);
+        }
+        return file;
     }
 
     private static void write(Path file, List<Configuration> configs) throws IOException {
