@@ -21,7 +21,7 @@
     <!-- Standard output is what a command line is for; tests and benchmarks print measurements. -->
     <module name="SuppressionSingleFilter">
         <property name="id" value="console" />
-        <property name="files" value="[\\/](Cli|Shutdown)?Main\.java$|[\\/](bench|testkit)[\\/](src|clients)[\\/]" />
+        <property name="files" value="[\\/](Cli|Demo|Shutdown)?Main\.java$|[\\/](bench|testkit)[\\/](src|clients)[\\/]" />
     </module>
     <!-- A server may pause between two looks, and a benchmark lasts as long as it is told to. -->
     <module name="SuppressionSingleFilter">

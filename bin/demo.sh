@@ -1,0 +1,195 @@
+#!/bin/sh
+# Runs three nodes with sample data in a scratch folder, until Ctrl-C. ./pharos demo calls it too.
+set -eu
+BIN=$(dirname "$(readlink -f "$0")")
+# shellcheck source=bin/common.sh
+. "$BIN/common.sh"
+# shellcheck source=bin/home.sh
+. "$BIN/home.sh"
+LIB=${DEMO_LIB:-$LIB}
+
+usage() {
+    cat <<'TEXT'
+usage: demo [flags]       three nodes with sample data in a scratch folder, until Ctrl-C
+
+  --mysql       keep the configurations in a MariaDB of the demo's own; it must be installed
+  --port PORT   HTTP port of the first node (8850); the others take the next two
+TEXT
+}
+
+wrong() {
+    printf 'pharos: %s (--help shows the flags)\n' "$*" >&2
+    exit 2
+}
+
+read_flags() {
+    MYSQL=no
+    PORT=8850
+    while [ $# -gt 0 ]; do
+        case $1 in
+            -h | --help) usage && exit 0 ;;
+            --mysql) MYSQL=yes ;;
+            --port=*) PORT=${1#--port=} ;;
+            --port)
+                [ $# -gt 1 ] || wrong "--port: a value is missing"
+                PORT=$2
+                shift
+                ;;
+            *) wrong "unknown flag: $1" ;;
+        esac
+        shift
+    done
+    case $PORT in
+        [1-9][0-9][0-9][0-9] | [1-6][0-9][0-9][0-9][0-9]) ;;
+        *) wrong "--port: '$PORT' (expected: a port of four or five digits)" ;;
+    esac
+    PORTS="$PORT $((PORT + 1)) $((PORT + 2))"
+    # Where a fourth node would have its port for other nodes.
+    DATABASE_PORT=$((PORT + 3 - 1000))
+}
+
+# Runs a command without the caller's variables, which may name a real cluster or database.
+isolated() {
+    env -i "PATH=$PATH" "PHAROS_JAVA_HOME=$JAVA_HOME" "PHAROS_JAVA_OPTS=${PHAROS_JAVA_OPTS:-}" "$@"
+}
+
+need_mariadb() {
+    PATH=$PATH:/usr/sbin:/usr/libexec
+    for program in mariadbd mariadb-install-db; do
+        command -v "$program" >/dev/null ||
+            die "--mysql needs MariaDB, and $program is missing: install it (apt-get install" \
+                "mariadb-server-core mariadb-client-core; brew install mariadb), or leave out --mysql"
+    done
+}
+
+start_database() {
+    say "starting MariaDB ..."
+    folder=$SCRATCH/mariadb
+    log=$SCRATCH/mariadb.log
+    DATABASE_PASSWORD=$(od -An -N12 -tx1 /dev/urandom | tr -d ' \n')
+    {
+        say "CREATE USER nacos IDENTIFIED BY '$DATABASE_PASSWORD';"
+        say "GRANT ALL ON nacos.* TO nacos;"
+        say "CREATE DATABASE nacos CHARACTER SET utf8mb4;"
+        say "USE nacos;"
+        cat "$(dirname "$BIN")/conf/mysql-schema.sql"
+    } >"$SCRATCH/mariadb.sql"
+    set -- --no-defaults "--user=$(id -un)" "--datadir=$folder" "--tmpdir=$SCRATCH" --innodb-log-file-size=16M
+    mariadb-install-db "$@" --skip-test-db >"$log" 2>&1 || no_database
+    mariadbd "$@" --bind-address=127.0.0.1 "--port=$DATABASE_PORT" "--socket=$SCRATCH/socket" \
+        "--init-file=$SCRATCH/mariadb.sql" >"$log" 2>&1 </dev/null &
+    DATABASE_PID=$!
+    until grep -q 'ready for connections' "$log"; do
+        kill -0 "$DATABASE_PID" 2>/dev/null || no_database
+        sleep 0.1
+    done
+}
+
+no_database() {
+    die "MariaDB does not start: $(grep -i -m 2 'error' "$log" | tr '\n' ' ')(--port selects other ports)"
+}
+
+# make_node PORT: makes a folder like an unpacked distribution.
+make_node() {
+    mkdir -p "$SCRATCH/$1/conf"
+    cp -R "$BIN" "$SCRATCH/$1/bin"
+    ln -s "$LIB" "$SCRATCH/$1/lib"
+    [ ! -d "$RUNTIME" ] || ln -s "$RUNTIME" "$SCRATCH/$1/runtime"
+    # A list of ports, therefore not quoted.
+    # shellcheck disable=SC2086
+    printf '127.0.0.1:%s\n' $PORTS >"$SCRATCH/$1/conf/cluster.conf"
+    {
+        say "server.port=$1"
+        say "server.address=127.0.0.1"
+        say "pharos.registry.allowed-networks=127.0.0.0/8"
+        if [ "$MYSQL" = yes ]; then
+            say "spring.sql.init.platform=mysql"
+            say "db.num=1"
+            say "db.url.0=jdbc:mysql://127.0.0.1:$DATABASE_PORT/nacos"
+            say "db.user=nacos"
+            say "db.password=$DATABASE_PASSWORD"
+        fi
+    } >"$SCRATCH/$1/conf/application.properties"
+}
+
+# Sets LOGIN to the line about the administrator, which the start that completes the cluster shows.
+start_nodes() {
+    for port in $PORTS; do
+        say "starting the node on $port ..."
+        make_node "$port"
+        started=$(isolated sh "$SCRATCH/$port/bin/startup.sh") ||
+            die "the demo cannot begin; --port selects other ports than $PORTS"
+        LOGIN=$(say "$started" | sed -n 's/^administrator: \(user .*, password [^ ]*\).*/\1/p')${LOGIN:-}
+    done
+}
+
+add_samples() {
+    # shellcheck disable=SC2086
+    (run_java "$LIB" cli -XX:TieredStopAtLevel=1 dev.pharos.server.cli.DemoMain "$SCRATCH/$PORT/data" $PORTS)
+}
+
+show_what_to_try() {
+    url=http://127.0.0.1:$PORT/nacos
+    cat <<TEXT
+
+Three nodes run on $PORTS, reachable from this machine only.
+  console   $url/
+  login     ${LOGIN:-"$PORT/bin/pharos user reset nacos makes one"}
+TEXT
+    [ "$MYSQL" = no ] ||
+        say "  database  mariadb -h 127.0.0.1 -P $DATABASE_PORT -u nacos -p$DATABASE_PASSWORD nacos"
+    cat <<TEXT
+
+Try this in a second terminal, and watch the console's pages Services and Cluster:
+  cd $(typed "$SCRATCH")
+  curl -X PUT '$url/v1/ns/instance?serviceName=hello&ip=127.0.0.1&port=8080'
+  $PORT/bin/pharos status                 # which node leads?
+  kill -9 \$(awk '{print \$2+0; exit}' $PORT/data/pharos.lock)    # if it led, another one takes over
+  kill -9 \$(awk '{print \$2+0; exit}' $((PORT + 1))/data/pharos.lock)
+  $((PORT + 2))/bin/pharos status                 # the last node is a candidate, and says why
+  $PORT/bin/startup.sh                    # a leader in a higher term, and nothing is lost
+
+Ctrl-C ends the demo, and deletes that folder.
+TEXT
+}
+
+# Also stops nodes that the user has started again.
+clean_up() {
+    trap '' INT TERM HUP PIPE
+    set +e # a closed terminal must not end the clean-up
+    say "ending the demo ..."
+    [ -z "${SLEEP_PID:-}" ] || kill "$SLEEP_PID" 2>/dev/null
+    stopping=
+    for port in $PORTS; do
+        [ -d "$SCRATCH/$port" ] || continue
+        isolated sh "$SCRATCH/$port/bin/shutdown.sh" >/dev/null &
+        stopping="$stopping $!"
+    done
+    for pid in $stopping; do
+        wait "$pid"
+    done
+    if [ -n "${DATABASE_PID:-}" ]; then
+        kill -9 "$DATABASE_PID" 2>/dev/null
+        wait "$DATABASE_PID" 2>/dev/null
+    fi
+    rm -rf "$SCRATCH"
+}
+
+read_flags "$@"
+need_distribution
+find_java
+[ "$MYSQL" = no ] || need_mariadb
+SCRATCH=$(mktemp -d "${TMPDIR:-/tmp}/pharos-demo.XXXXXX")
+SCRATCH=$(absolute "$SCRATCH") # in a step of its own, so that a failure of mktemp ends the script
+trap clean_up EXIT
+trap 'exit 0' INT TERM HUP
+[ "$MYSQL" = no ] || start_database
+start_nodes
+add_samples
+show_what_to_try
+# A signal ends the wait at once; a sleep in the foreground would delay it.
+while :; do
+    sleep 3600 &
+    SLEEP_PID=$!
+    wait "$SLEEP_PID"
+done

@@ -1,0 +1,104 @@
+package dev.pharos.server.cli;
+
+import dev.pharos.server.cli.client.NodeClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+
+/** Fills the cluster of {@code bin/demo.sh} with sample services and configurations. */
+final class DemoMain {
+    private static final Duration READY_MAX = Duration.ofSeconds(60);
+    private static final Duration RETRY = Duration.ofMillis(100);
+    private static final int GRPC_OFFSET = 1000;
+    private static final String ORDERS =
+            """
+            orders:
+              timeout: %ds
+              retries: 2
+            logging:
+              level: info
+            """;
+    private static final String PAYMENTS = "payments.currency=CNY\npayments.limit=5000\n";
+    private static final String FEATURES =
+            "{\n  \"new-checkout\": true,\n  \"coupons\": false\n}\n";
+
+    private final NodeClient node;
+
+    private DemoMain(NodeClient node) {
+        this.node = node;
+    }
+
+    /** Arguments: the data folder of one node, and the HTTP ports of all. */
+    public static void main(String[] arguments) throws InterruptedException {
+        try {
+            DemoMain demo = new DemoMain(new TargetNode(Path.of(arguments[0])).client());
+            demo.awaitWrites();
+            demo.addConfigurations();
+            for (int i = 1; i < arguments.length; i++) {
+                demo.addInstances(Integer.parseInt(arguments[i]), "zone-" + i);
+            }
+        } catch (IOException e) {
+            System.err.println("pharos: the samples cannot be stored: " + e.getMessage());
+            System.exit(1);
+        }
+    }
+
+    private void awaitWrites() throws IOException, InterruptedException {
+        long end = System.nanoTime() + READY_MAX.toNanos();
+        while (!node.find("/actuator/health/durable", Map.of()).isSuccess()
+                && System.nanoTime() - end < 0) {
+            Thread.sleep(RETRY);
+        }
+    }
+
+    private void addConfigurations() throws IOException {
+        publish("orders.yaml", "yaml", ORDERS.formatted(3));
+        publish("orders.yaml", "yaml", ORDERS.formatted(5)); // for a history with a difference
+        publish("payments.properties", "properties", PAYMENTS);
+        publish("features.json", "json", FEATURES);
+    }
+
+    private void publish(String dataId, String type, String content) throws IOException {
+        send(
+                ConfigCli.CONFIGS,
+                Map.of(
+                        "dataId",
+                        dataId,
+                        "group",
+                        "DEFAULT_GROUP",
+                        "type",
+                        type,
+                        "content",
+                        content));
+    }
+
+    /** The ports of a node stand in for programs, so the health checks notice when it is killed. */
+    private void addInstances(int port, String zone) throws IOException {
+        register("orders", port, zone);
+        register("payments", port + GRPC_OFFSET, zone);
+    }
+
+    private void register(String service, int port, String zone) throws IOException {
+        send(
+                "/v1/ns/instance",
+                Map.of(
+                        "serviceName",
+                        service,
+                        "ip",
+                        "127.0.0.1",
+                        "port",
+                        String.valueOf(port),
+                        "ephemeral",
+                        "false",
+                        "metadata",
+                        "zone=" + zone));
+    }
+
+    private void send(String path, Map<String, String> form) throws IOException {
+        NodeClient.Response response = node.send(path, Map.of(), form);
+        if (!response.isSuccess()) {
+            throw node.refused(response);
+        }
+    }
+}

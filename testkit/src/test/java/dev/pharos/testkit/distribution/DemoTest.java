@@ -1,0 +1,130 @@
+package dev.pharos.testkit.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.testkit.cluster.Curl;
+import dev.pharos.testkit.cluster.FreePorts;
+import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the demo, and the commands that it tells its user to try. */
+@Order(3)
+final class DemoTest {
+    private static final Pattern LOGIN = Pattern.compile("login +user nacos, password (\\S+)");
+    private static final Pattern TO_TRY =
+            Pattern.compile("second terminal.*?:\\n  cd (\\S+)\\n(.*?)\\n\\n", Pattern.DOTALL);
+
+    @TempDir private Path temp;
+
+    @Test
+    void tellsTheStoryOfThreeNodesWithMysql() throws Exception {
+        tellsTheStory("--mysql");
+    }
+
+    @Test
+    @Tag("all")
+    void tellsTheStoryOfThreeNodesWithDataFolders() throws Exception {
+        tellsTheStory();
+    }
+
+    private void tellsTheStory(String... flags) throws Exception {
+        int port = FreePorts.forNodes(4); // the fourth is for the database
+        Path output = temp.resolve("output");
+        Process demo = start(port, output, flags);
+        try (Curl last = new Curl("127.0.0.1:" + (port + 2))) {
+            await().atMost(Duration.ofMinutes(5))
+                    .until(
+                            () ->
+                                    !demo.isAlive()
+                                            || Files.readString(output).contains("Ctrl-C ends"));
+            String shown = Files.readString(output);
+            Matcher login = LOGIN.matcher(shown);
+            Matcher toTry = TO_TRY.matcher(shown);
+            assertThat(login.find() && toTry.find()).as(shown).isTrue();
+            await().ignoreExceptions().untilAsserted(() -> expectSamples(last, port));
+            assertThat(
+                            last.ask(
+                                    "POST",
+                                    "/v1/auth/login",
+                                    "username",
+                                    "nacos",
+                                    "password",
+                                    login.group(1)))
+                    .contains("accessToken");
+
+            Path scratch = Path.of(toTry.group(1));
+            assertThat(Files.exists(scratch.resolve(port + "/data/database-id")))
+                    .as("uses a database")
+                    .isEqualTo(flags.length > 0);
+            follow(scratch, toTry.group(2).lines().toList());
+            await().ignoreExceptions()
+                    .until(() -> last.send("GET", "/actuator/health/durable").statusCode() == 200);
+            assertThat(read(last)).contains("timeout: 5s");
+
+            List<ProcessHandle> started = new ArrayList<>(demo.descendants().toList());
+            for (int running : List.of(port, port + 2)) {
+                started.add(
+                        ProcessHandle.of(UnpackedDistribution.pid(scratch.resolve("" + running)))
+                                .orElseThrow());
+            }
+            demo.destroy();
+            assertThat(demo.waitFor()).isZero();
+            assertThat(scratch).doesNotExist();
+            await().until(() -> started.stream().noneMatch(ProcessHandle::isAlive));
+        } finally {
+            demo.destroy();
+            demo.waitFor();
+        }
+    }
+
+    private static void expectSamples(Curl node, int port) {
+        assertThat(node.healthyInstances("orders")).contains("\"port\":" + port, "zone-3");
+        assertThat(read(node)).contains("timeout: 5s");
+    }
+
+    private static String read(Curl node) {
+        return node.ask("GET", "/v1/cs/configs", "dataId", "orders.yaml", "group", "DEFAULT_GROUP");
+    }
+
+    private static void follow(Path scratch, List<String> commands) throws Exception {
+        for (String command : commands) {
+            Callable<ProcessResult> typed =
+                    () -> UnpackedDistribution.run(scratch, Map.of(), "sh", "-c", command);
+            if (command.contains(" status ")) { // roles take a moment to settle
+                String role = command.contains("candidate") ? "CANDIDATE" : "LEADER";
+                await().until(typed, result -> result.text().contains(role));
+            } else {
+                ProcessResult result = typed.call();
+                assertThat(result.status()).as(command + "\n" + result.text()).isZero();
+            }
+        }
+    }
+
+    private Process start(int port, Path output, String... flags) throws Exception {
+        Path home =
+                UnpackedDistribution.into(Path.of("target", "demo" + flags.length).toAbsolutePath())
+                        .folder();
+        List<String> command =
+                new ArrayList<>(List.of("sh", home + "/bin/demo.sh", "--port=" + port));
+        command.addAll(List.of(flags));
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().put("PHAROS_JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("PHAROS_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+        builder.environment().put("TMPDIR", temp.toString());
+        builder.environment().put("NACOS_SERVERS", "127.0.0.1:1"); // the demo must not heed it
+        return builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+    }
+}
