@@ -9,8 +9,9 @@ lib=$top/bench/target/lib
 if [ ! -f "$lib/built" ] || [ -n "$(find "$top/bench/pom.xml" "$top/bench/src" \
     "$top/pom.xml" -newer "$lib/built" | head -n 1)" ]; then
     echo "building the load driver ..."
-    (cd "$top" && mvn -B -ntp -q -pl bench -am -Dmaven.test.skip=true package \
-        dependency:copy-dependencies -DincludeScope=runtime "-DoutputDirectory=$lib")
+    rm -rf "$lib" # jars of another version
+    "$top/.mvn/run" -q -pl bench -am -Dmaven.test.skip=true package \
+        dependency:copy-dependencies -DincludeScope=runtime "-DoutputDirectory=$lib"
     touch "$lib/built"
 fi
 # The first start builds the node, so that the build time is not part of any measurement.

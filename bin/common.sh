@@ -101,8 +101,29 @@ find_java() {
             return
         fi
     done
-    die "no JDK $NEEDS_JAVA or newer found${found:+ (JAVA_HOME is $found)}: install one" \
-        "(openjdk-25-jdk-headless, or from https://adoptium.net), or set PHAROS_JAVA_HOME"
+    die "no JDK $NEEDS_JAVA or newer found${found:+ (JAVA_HOME is $found)}: set PHAROS_JAVA_HOME, or" \
+        "install one with: $(jdk_installation)"
+}
+
+# Prints the command that installs a JDK 25 on this system. Where the system has no package of it, that
+# unpacks Temurin into a folder that find_java searches.
+jdk_installation() {
+    sudo=
+    [ "$(id -u)" = 0 ] || sudo='sudo '
+    if [ "$(uname -s)" = Darwin ]; then
+        say 'brew install --cask temurin@25'
+    elif apt-cache show openjdk-25-jdk-headless 2>/dev/null | grep -q '^Package: '; then
+        say "${sudo}apt-get install openjdk-25-jdk-headless"
+    elif dnf -q --cacheonly list java-25-openjdk-devel >/dev/null 2>&1; then
+        say "${sudo}dnf install java-25-openjdk-devel"
+    elif command -v apk >/dev/null; then
+        say "${sudo}apk add openjdk25-jdk"
+    else
+        processor=$(uname -m | sed 's/^x86_64$/x64/')
+        say "mkdir -p ~/.jdks && curl -fL" \
+            "https://api.adoptium.net/v3/binary/latest/25/ga/linux/$processor/jdk/hotspot/normal/eclipse |" \
+            "tar -xz -C ~/.jdks"
+    fi
 }
 
 # ---- a running node ----

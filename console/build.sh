@@ -16,7 +16,7 @@ is_new_enough() {
 # The checks generate openapi.d.ts, which the build does not read.
 changed() {
     [ ! -f dist/index.html ] ||
-        [ -n "$(find index.html package-lock.json vite.config.ts public src -newer dist/index.html \
+        [ -n "$(find index.html licenses.ts package-lock.json vite.config.ts public src -newer dist/index.html \
             ! -path src/api ! -name openapi.d.ts | head -n 1)" ]
 }
 
@@ -24,9 +24,8 @@ changed || exit 0
 if ! is_new_enough; then
     PATH=$PWD/target/node:$PATH
     if ! is_new_enough; then
-        (cd .. && mvn -B -ntp -q -N \
-            com.github.eirslett:frontend-maven-plugin:1.15.4:install-node-and-npm \
-            "-DnodeVersion=$FETCHED" -DinstallDirectory=console/target)
+        ../.mvn/run -q -N com.github.eirslett:frontend-maven-plugin:1.15.4:install-node-and-npm \
+            "-DnodeVersion=$FETCHED" -DinstallDirectory=console/target
     fi
 fi
 if [ ! -f node_modules/.package-lock.json ] ||

@@ -4,6 +4,7 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
+import { listLicenses } from './licenses';
 
 /**
  * Replaces each file in `assets` by its compressed form, which the server sends as it is. The page
@@ -36,6 +37,6 @@ export default defineConfig({
     // The marks of server components in libraries mean nothing here.
     rolldownOptions: { onLog: (level, log, handle) => log.code !== 'MODULE_LEVEL_DIRECTIVE' && handle(level, log) },
   },
-  plugins: [compressAssets()],
+  plugins: [compressAssets(), listLicenses()],
   test: { include: ['src/**/*.test.ts'] },
 });

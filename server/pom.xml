@@ -10,7 +10,7 @@
 
     <artifactId>server</artifactId>
     <name>Pharos server</name>
-    <description>The machine: every room that touches the world.</description>
+    <description>The node and the command line: APIs, replication and storage.</description>
 
     <dependencies>
         <dependency>
@@ -134,6 +134,9 @@
                 <!-- made by console/build.sh; the server also works without it -->
                 <directory>../console/dist</directory>
                 <targetPath>console</targetPath>
+                <excludes>
+                    <exclude>licenses/**</exclude>
+                </excludes>
             </resource>
         </resources>
         <plugins>
@@ -159,4 +162,44 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <!-- For ./pharos package: what only a release needs. -->
+            <id>release</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.cyclonedx</groupId>
+                        <artifactId>cyclonedx-maven-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <phase>prepare-package</phase>
+                                <goals>
+                                    <goal>makeBom</goal>
+                                </goals>
+                                <configuration>
+                                    <projectType>application</projectType>
+                                    <includeProvidedScope>false</includeProvidedScope>
+                                    <outputFormat>json</outputFormat>
+                                    <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+                                    <outputName>server.cdx</outputName>
+                                    <skipAttach>true</skipAttach>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <artifactId>maven-assembly-plugin</artifactId>
+                        <configuration>
+                            <formats>
+                                <format>tar.gz</format>
+                                <format>zip</format>
+                            </formats>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
 </project>

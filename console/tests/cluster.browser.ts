@@ -43,6 +43,8 @@ test('the page of another node shows the new leader, and then the lost majority'
   await withoutPolls(page);
   await page.goto(`${other.url}#/cluster`);
   const shown = page.locator('tr:has([data-role=LEADER]) .address');
+  const release = await page.locator('.side .release').innerText();
+  await page.getByRole('cell', { name: release.replace('Pharos ', ''), exact: true }).first().waitFor();
   await shown.waitFor();
   await page.locator('[data-connection=live]').waitFor();
   // Each node shows its memory and its disk.

@@ -16,6 +16,7 @@ import { useIsFetching, type Query } from '@tanstack/react-query';
 import { Button, Drawer, Select, Spin, Tooltip } from 'antd';
 import { lazy, Suspense, useEffect, useState, type ReactNode } from 'react';
 import { Navigate, NavLink, Route, Routes, useLocation } from 'react-router';
+import { version } from '../../package.json';
 import { pathIn, rememberAddress } from '../components/paths';
 import { QuickOpen } from '../components/QuickOpen';
 import { plain } from '../components/text';
@@ -91,6 +92,7 @@ export function Frame() {
             <span>{t(page.text)}</span>
           </NavLink>
         ))}
+      <span className="note release">{`Pharos ${version}`}</span>
     </nav>
   );
 

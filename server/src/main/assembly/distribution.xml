@@ -27,7 +27,23 @@
             <outputDirectory />
             <includes>
                 <include>LICENSE</include>
+                <include>SECURITY.md</include>
             </includes>
+            <fileMode>0644</fileMode>
+        </fileSet>
+        <fileSet>
+            <directory>../licenses</directory>
+            <outputDirectory>licenses</outputDirectory>
+            <fileMode>0644</fileMode>
+        </fileSet>
+        <fileSet>
+            <directory>../console/dist/licenses</directory>
+            <outputDirectory>licenses</outputDirectory>
+            <fileMode>0644</fileMode>
+        </fileSet>
+        <fileSet>
+            <directory>target/licenses</directory>
+            <outputDirectory>licenses</outputDirectory>
             <fileMode>0644</fileMode>
         </fileSet>
         <fileSet>

@@ -249,6 +249,22 @@ final class ScriptTest {
     }
 
     @Test
+    void namesTheCommandThatInstallsAJdk() throws Exception {
+        String script = ". \"$0\"; NEEDS_JAVA=999; PHAROS_JAVA_HOME=; find_java";
+        Process process =
+                new ProcessBuilder("sh", "-euc", script, top.resolve("bin/common.sh").toString())
+                        .redirectErrorStream(true)
+                        .start();
+
+        Ended ended = Ended.of(process);
+
+        assertThat(ended.code()).isEqualTo(1);
+        assertThat(ended.said())
+                .matches(
+                        "pharos: no JDK 999 .* install one with: (sudo )?(apt-get|dnf|apk|brew|mkdir) .*25.*");
+    }
+
+    @Test
     void explainsThatACopiedScriptHasNoSources() throws Exception {
         Path copy = Files.copy(top.resolve("pharos"), top.resolveSibling("pharos"));
         Ended ended = Ended.of(process(copy, "start"));
