@@ -127,14 +127,26 @@ final class BenchmarkServers implements AutoCloseable {
         Launch launch = Launch.of(new ProcessBuilder(command), output);
         started.add(launch);
         BenchmarkTarget target = new BenchmarkTarget(port, launch.pid(), bare);
-        return new Started(target, launch, launch.millisUntil(() -> registers(target)));
+        return new Started(target, launch, launch.millisUntil(() -> registers(port, bare)));
     }
 
-    private boolean registers(BenchmarkTarget target) {
+    /** Waits for a server that somebody else starts. */
+    void awaitRegistration(int port) throws InterruptedException {
+        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
+        while (!registers(port, false)) {
+            if (System.nanoTime() - end > 0) {
+                throw new IllegalStateException(
+                        "no server on port " + port + " takes a registration");
+            }
+            TimeUnit.MILLISECONDS.sleep(20);
+        }
+    }
+
+    boolean registers(int httpPort, boolean bare) {
         try (GrpcLoadConnection connection =
-                GrpcLoadConnection.open(loops, target.grpcPort(), _ -> {})) {
+                GrpcLoadConnection.open(loops, httpPort + 1000, _ -> {})) {
             byte[] answer = connection.ask(EncodedRequests.register("first", "10.9.0.1", 80, 1));
-            return target.bare() || ResponseBytes.contains(answer, "\"resultCode\":200");
+            return bare || ResponseBytes.contains(answer, "\"resultCode\":200");
         } catch (Exception _) { // not yet
             return false;
         }

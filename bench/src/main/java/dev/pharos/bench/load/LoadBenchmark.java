@@ -1,8 +1,11 @@
 package dev.pharos.bench.load;
 
+import dev.pharos.server.diagnosis.PortOwner;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,11 +13,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** Benchmark of a new node and of the baseline servers in turns. Prints a table. */
+/**
+ * Benchmark of a new node in turns with the baseline servers, or with another server. Prints a
+ * table.
+ */
 public final class LoadBenchmark {
     private static final int THREADS = 2;
     private static final int IDLE_SECONDS = 10;
     private static final int WARM_UP_SECONDS = 10;
+
+    /** Another server may have much more code to compile. */
+    private static final int LONG_WARM_UP_SECONDS = 30;
 
     /** Time in which a node releases the memory that the load took. */
     private static final int REST_SECONDS = 30;
@@ -35,8 +44,8 @@ public final class LoadBenchmark {
     }
 
     /**
-     * Arguments: {@code bare PORT}, or {@code SCRIPT FOLDER [--quick] [OPERATION]}. Run by {@code
-     * bench/run}.
+     * Arguments: {@code bare PORT}, or {@code SCRIPT FOLDER QUICK OTHER_PORT OPERATION}, with the
+     * port 0 for the baseline servers. Run by {@code bench/run}.
      */
     public static void main(String[] arguments) throws Exception {
         EventLoopGroup loops = new MultiThreadIoEventLoopGroup(THREADS, NioIoHandler.newFactory());
@@ -46,40 +55,81 @@ public final class LoadBenchmark {
             return;
         }
         try (BenchmarkServers servers = new BenchmarkServers(loops, Path.of(words.get(1)))) {
-            boolean quick = words.contains("--quick");
-            String only = words.size() > (quick ? 3 : 2) ? words.getLast() : "";
-            new LoadBenchmark(loops, servers, quick, only).measure(words.getFirst());
+            boolean quick = Boolean.parseBoolean(words.get(2));
+            new LoadBenchmark(loops, servers, quick, words.get(4))
+                    .measure(words.getFirst(), Integer.parseInt(words.get(3)));
         } finally {
             loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
         }
     }
 
-    private void measure(String script) throws Exception {
+    private void measure(String script, int otherPort) throws Exception {
         print(
                 "load average before: %s",
                 List.of(Files.readString(Path.of("/proc/loadavg")).strip()));
         BenchmarkTarget node = startNode(script);
-        BenchmarkTarget bare = servers.bare().target();
-        print("%n%-14s | %23s | %23s | %s", List.of("", "bare", "Pharos", "CPU ratio"));
+        BenchmarkTarget other = otherPort == 0 ? servers.bare().target() : awaitOther(otherPort);
+        print("%n%-14s | %23s | %23s | %s", List.of("", name(other), "Pharos", "CPU ratio"));
         String columns = "%-14s | %11s %11s | %11s %11s |";
         print(columns, List.of("operation", "us CPU/op", "op/s", "us CPU/op", "op/s"));
         for (Workload workload : Workload.all()) {
             if (workload.name().contains(only)) {
-                compare(workload, bare, node);
+                compare(workload, other, node);
             }
         }
-        PushLatency push = PushLatency.measure(loops, node, quick ? 20 : 60);
-        print(
-                "%npush: p50 %.1f ms, p99 %.1f ms, %d of %d arrived",
-                List.of(push.p50Millis(), push.p99Millis(), push.arrived(), push.awaited()));
-        double loaded = ProcessStats.residentMegabytes(node.pid());
-        TimeUnit.SECONDS.sleep(REST_SECONDS);
-        print(
-                "RSS after the load: %.0f MB, %d s later: %.0f MB",
-                List.of(loaded, REST_SECONDS, ProcessStats.residentMegabytes(node.pid())));
+        measureAfterLoad("Pharos", node);
+        if (!other.bare()) {
+            measureAfterLoad(name(other), other);
+        }
         print(
                 "load average after: %s",
                 List.of(Files.readString(Path.of("/proc/loadavg")).strip()));
+    }
+
+    private static String name(BenchmarkTarget other) {
+        return other.bare() ? "bare" : "port " + other.httpPort();
+    }
+
+    private BenchmarkTarget awaitOther(int port) throws InterruptedException {
+        boolean ranBefore = servers.registers(port, false);
+        if (!ranBefore) {
+            print("%nwaiting for a server on port %d: start it now", List.of(port));
+            servers.awaitRegistration(port);
+        }
+        double uptime = ProcessStats.uptimeSeconds();
+        long pid =
+                PortOwner.find(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+                        .orElseThrow(
+                                () ->
+                                        new IllegalStateException(
+                                                "the process on port "
+                                                        + port
+                                                        + " is another user's"))
+                        .pid();
+        if (!ranBefore) {
+            print(
+                    "start: exec to first registration %.0f ms",
+                    List.of((uptime - ProcessStats.startSeconds(pid)) * 1000));
+        }
+        BenchmarkTarget other = new BenchmarkTarget(port, pid, false);
+        measureIdle(other);
+        return other;
+    }
+
+    private void measureAfterLoad(String name, BenchmarkTarget server) throws Exception {
+        PushLatency push = PushLatency.measure(loops, server, quick ? 20 : 60);
+        print(
+                "%n%s, push: p50 %.1f ms, p99 %.1f ms, %d of %d arrived",
+                List.of(name, push.p50Millis(), push.p99Millis(), push.arrived(), push.awaited()));
+        double loaded = ProcessStats.residentMegabytes(server.pid());
+        TimeUnit.SECONDS.sleep(REST_SECONDS);
+        print(
+                "RSS after the load: %.0f MB, %d s later: %.0f MB, at most: %.0f MB",
+                List.of(
+                        loaded,
+                        REST_SECONDS,
+                        ProcessStats.residentMegabytes(server.pid()),
+                        ProcessStats.peakMegabytes(server.pid())));
     }
 
     /**
@@ -111,23 +161,26 @@ public final class LoadBenchmark {
                 List.of(ProcessStats.residentMegabytes(node.pid()), cpu * 100 / IDLE_SECONDS));
     }
 
-    private void compare(Workload workload, BenchmarkTarget bare, BenchmarkTarget node)
+    private void compare(Workload workload, BenchmarkTarget other, BenchmarkTarget node)
             throws Exception {
-        List<Sample> ofBare = new ArrayList<>();
+        List<Sample> ofOther = new ArrayList<>();
         List<Sample> ofNode = new ArrayList<>();
         String failure = "";
+        String otherFailure = "";
         // The JIT compilers must be idle on both sides, or the ratio would compare two cold
         // servers.
-        int warmUp = quick ? 3 : WARM_UP_SECONDS;
-        Sample _ = new ClosedLoop(loops, bare, workload).run(warmUp, 1);
+        int warmUp = quick ? 3 : other.bare() ? WARM_UP_SECONDS : LONG_WARM_UP_SECONDS;
+        Sample _ = new ClosedLoop(loops, other, workload).run(warmUp, 1);
         Sample _ = new ClosedLoop(loops, node, workload).run(warmUp, 1);
         for (int round = 0; round < (quick ? 1 : ROUNDS); round++) {
-            ofBare.add(new ClosedLoop(loops, bare, workload).run(1, quick ? 2 : 4));
+            ClosedLoop otherLoop = new ClosedLoop(loops, other, workload);
+            ofOther.add(otherLoop.run(1, quick ? 2 : 4));
+            otherFailure = otherLoop.firstFailure();
             ClosedLoop closedLoop = new ClosedLoop(loops, node, workload);
             ofNode.add(closedLoop.run(1, quick ? 2 : 4));
             failure = closedLoop.firstFailure();
         }
-        Sample a = Sample.median(ofBare);
+        Sample a = Sample.median(ofOther);
         Sample b = Sample.median(ofNode);
         print(
                 "%-14s | %11.1f %11.0f | %11.1f %11.0f | %.2f%s",
@@ -138,7 +191,13 @@ public final class LoadBenchmark {
                         b.cpuMicros(),
                         b.perSecond(),
                         b.cpuMicros() / a.cpuMicros(),
-                        b.failures() == 0 ? "" : "  FAILED " + b.failures() + ": " + failure));
+                        failures(name(other), a, otherFailure) + failures("Pharos", b, failure)));
+    }
+
+    private static String failures(String server, Sample sample, String first) {
+        return sample.failures() == 0
+                ? ""
+                : "  " + server + " FAILED " + sample.failures() + ": " + first;
     }
 
     private static void print(String format, List<Object> values) {

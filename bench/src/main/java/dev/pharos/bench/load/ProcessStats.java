@@ -15,9 +15,22 @@ final class ProcessStats {
 
     /** Returns user and system time. The kernel counts it in steps of 10 ms. */
     static double cpuSeconds(long pid) {
-        String stat = read(pid, "stat");
-        List<String> fields = List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1));
+        List<String> fields = statFields(pid);
         return (Long.parseLong(fields.get(11)) + Long.parseLong(fields.get(12))) / TICKS_PER_SECOND;
+    }
+
+    /** Returns the uptime of the machine at which a process began. */
+    static double startSeconds(long pid) {
+        return Long.parseLong(statFields(pid).get(19)) / TICKS_PER_SECOND;
+    }
+
+    static double uptimeSeconds() {
+        return Double.parseDouble(read(Path.of("/proc/uptime")).split(" ", -1)[0]);
+    }
+
+    private static List<String> statFields(long pid) {
+        String stat = read(pid, "stat");
+        return List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1));
     }
 
     /**
@@ -35,10 +48,18 @@ final class ProcessStats {
     }
 
     static double residentMegabytes(long pid) {
+        return megabytes(pid, "VmRSS:");
+    }
+
+    static double peakMegabytes(long pid) {
+        return megabytes(pid, "VmHWM:");
+    }
+
+    private static double megabytes(long pid, String field) {
         String kilobytes =
                 read(pid, "status")
                         .lines()
-                        .filter(line -> line.startsWith("VmRSS:"))
+                        .filter(line -> line.startsWith(field))
                         .map(line -> line.replaceAll("\\D", ""))
                         .findFirst()
                         .orElseThrow();
@@ -79,8 +100,12 @@ final class ProcessStats {
     }
 
     private static String read(long pid, String file) {
+        return read(Path.of("/proc", Long.toString(pid), file));
+    }
+
+    private static String read(Path file) {
         try {
-            return Files.readString(Path.of("/proc", Long.toString(pid), file));
+            return Files.readString(file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -30,14 +31,17 @@ public final class PortOwner {
 
     private PortOwner() {}
 
-    /** Returns its name and id, as far as this user may see them. Blocks. */
-    public static Phrase describe(InetSocketAddress wanted) {
+    /** Returns the process, if this user may see it. Blocks. */
+    public static Optional<ProcessHandle> find(InetSocketAddress wanted) {
         Set<String> sockets = sockets(wanted);
         return ProcessHandle.allProcesses()
                 .filter(process -> !sockets.isEmpty() && holdsAny(process.pid(), sockets))
-                .findFirst()
-                .map(PortOwner::describe)
-                .orElse(new Phrase("another program", "其他程序"));
+                .findFirst();
+    }
+
+    /** Returns its name and id, as far as this user may see them. Blocks. */
+    public static Phrase describe(InetSocketAddress wanted) {
+        return find(wanted).map(PortOwner::describe).orElse(new Phrase("another program", "其他程序"));
     }
 
     /** Returns the name and id of a process. */
