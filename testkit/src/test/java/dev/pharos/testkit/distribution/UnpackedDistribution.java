@@ -119,7 +119,8 @@ record UnpackedDistribution(Path folder) {
         return result;
     }
 
-    private static Path packed() throws IOException {
+    /** Returns the archive that the build has made. */
+    static Path packed() throws IOException {
         Path made = Repository.top().resolve("server/target");
         try (Stream<Path> files = Files.list(made)) {
             return files.filter(file -> file.toString().endsWith(".tar.gz"))

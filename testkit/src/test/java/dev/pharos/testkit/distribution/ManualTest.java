@@ -1,0 +1,139 @@
+package dev.pharos.testkit.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.pharos.testkit.distribution.ManualPage.Block;
+import dev.pharos.testkit.distribution.ManualPage.Command;
+import dev.pharos.testkit.mysql.MariaDb;
+import dev.pharos.testkit.repository.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Runs the commands of the manual, each page from top to bottom in a distribution of its own.
+ * {@link ManualPage} describes how a page marks them.
+ */
+@Order(3)
+final class ManualTest {
+    static final List<String> SHORT =
+            List.of(
+                    "docs/README.md",
+                    "docs/install.md",
+                    "docs/concepts.md",
+                    "docs/console.md",
+                    "docs/security.md",
+                    "docs/troubleshooting.md",
+                    "docs/reference.md");
+    static final List<String> LONG =
+            List.of("docs/backup.md", "docs/cluster.md", "deploy/README.md");
+    static final List<String> WITH_DATABASE = List.of("docs/mysql.md", "docs/migration.md");
+
+    @ParameterizedTest
+    @FieldSource("SHORT")
+    void followsAPage(String page) throws Exception {
+        if (!blocks(page).isEmpty()) {
+            try (ManualShell shell = shell(page)) {
+                shell.follow(Repository.top().resolve(page));
+            }
+        }
+    }
+
+    @Tag("all")
+    @ParameterizedTest
+    @FieldSource("LONG")
+    void followsALongPage(String page) throws Exception {
+        followsAPage(page);
+    }
+
+    @Tag("all")
+    @ParameterizedTest
+    @FieldSource("WITH_DATABASE")
+    void followsAPageWithADatabase(String page, @TempDir Path folder) throws Exception {
+        try (MariaDb server = MariaDb.start(folder);
+                ManualShell shell = shell(page)) {
+            server.run("DROP DATABASE nacos");
+            shell.use(server);
+            shell.follow(Repository.top().resolve(page));
+        }
+    }
+
+    static Stream<String> longPages() {
+        return Stream.concat(LONG.stream(), WITH_DATABASE.stream());
+    }
+
+    /** A block that no run would cover is found without the long tests. */
+    @ParameterizedTest
+    @MethodSource("longPages")
+    void readsALongPage(String page) throws IOException {
+        assertThat(blocks(page)).isNotEmpty();
+    }
+
+    @Test
+    void readsCommandsWithTheirOutputs() {
+        String page =
+                """
+                <!-- $ prepare -->
+                <!-- repeat -->
+                ```console
+                $ one \\
+                    two
+                $ three   # exits with 2
+                first
+                second
+                ```
+                <!-- not run: needs root -->
+                ```console
+                $ four
+                ```
+                """;
+        List<Command> shown =
+                List.of(
+                        new Command("one \\\n    two", 0, ""),
+                        new Command("three   # exits with 2", 2, "first\nsecond"));
+        assertThat(ManualPage.blocks(page))
+                .containsExactly(
+                        new Block(1, List.of(new Command("prepare", 0, "")), false),
+                        new Block(3, shown, true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "    bin/pharos status",
+                "```sh\nbin/pharos status\n```",
+                "```console\nbin/pharos status\n```",
+                "```console\n$ bin/pharos status",
+                "  ```console\n  $ bin/pharos status\n  ```",
+                "<!-- not run -->\n```console\n$ bin/pharos status\n```"
+            })
+    void refusesACommandThatWouldNotBeRun(String page) {
+        assertThatIllegalArgumentException().isThrownBy(() -> ManualPage.blocks(page));
+    }
+
+    @Test
+    void comparesTheWholeOutput() {
+        assertThat(ManualShell.shows("A  B\n…\npid …", "A B\nmore\nlines\npid 7")).isTrue();
+        assertThat(ManualShell.shows("ok", "not ok")).isFalse();
+        assertThat(ManualShell.shows("a.c …", "abc d")).isFalse();
+    }
+
+    private static List<Block> blocks(String page) throws IOException {
+        return ManualPage.blocks(Files.readString(Repository.top().resolve(page)));
+    }
+
+    private static ManualShell shell(String page) throws IOException, InterruptedException {
+        return new ManualShell(Path.of("target", "manual", page.replace(".md", "")));
+    }
+}
