@@ -154,7 +154,7 @@ final class UserCli {
         return 0;
     }
 
-    @Command(description = "Remove a user who is not an administrator.")
+    @Command(description = "Remove a user. The last administrator cannot be removed.")
     int remove(
             @Mixin TargetNode target,
             @Mixin OutputFormat format,
