@@ -396,6 +396,7 @@
                         <includes>
                             <include>*/src/**/*.java</include>
                             <include>testkit/clients/driver/**/*.java</include>
+                            <include>examples/*/*/src/**/*.java</include>
                         </includes>
                         <googleJavaFormat>
                             <version>${google-java-format.version}</version>
@@ -431,6 +432,7 @@
                                 <sourceDirectory>testkit/src</sourceDirectory>
                                 <sourceDirectory>testkit/clients/driver</sourceDirectory>
                                 <sourceDirectory>bench/src</sourceDirectory>
+                                <sourceDirectory>examples</sourceDirectory>
                             </sourceDirectories>
                         </configuration>
                     </execution>

@@ -18,6 +18,15 @@
         <property name="checks" value="MissingJavadocType|JavadocPackage" />
         <property name="files" value="[\\/]src[\\/]test[\\/]|[\\/]clients[\\/]driver[\\/]" />
     </module>
+    <!-- The examples are applications of Spring, which makes subclasses of their classes. -->
+    <module name="SuppressionSingleFilter">
+        <property name="id" value="finalClass" />
+        <property name="files" value="[\\/]java[\\/]com[\\/]example[\\/]" />
+    </module>
+    <module name="SuppressionSingleFilter">
+        <property name="checks" value="JavadocPackage" />
+        <property name="files" value="[\\/]java[\\/]com[\\/]example[\\/]" />
+    </module>
     <!-- Standard output is what a command line is for; tests and benchmarks print measurements. -->
     <module name="SuppressionSingleFilter">
         <property name="id" value="console" />

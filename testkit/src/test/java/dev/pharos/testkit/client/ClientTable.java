@@ -8,11 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Table of the tests that each client passed, failed and skipped. It is written to {@code
- * target/clients.txt} after all tests; {@code ./pharos test} prints it.
+ * Table of the tests that each client and each example passed, failed and skipped. It is written to
+ * {@code target/clients.txt} after all tests; {@code ./pharos test} prints it.
  *
  * <p>Thread: any.
  */
@@ -20,6 +19,7 @@ final class ClientTable implements AutoCloseable {
     private static final String ROW = "%-27s %-7s %-32s %s%n";
 
     private final Map<ClientRelease, Row> rows = new TreeMap<>();
+    private final Map<Example, Row> examples = new TreeMap<>();
 
     /** Results of one client: the names of its tests, and the skipped ones by reason. */
     private record Row(
@@ -55,19 +55,35 @@ final class ClientTable implements AutoCloseable {
         row(release).leftOut.computeIfAbsent(reason, _ -> new ArrayList<>()).add(test);
     }
 
+    synchronized void passed(Example example, String test) {
+        row(example).passed.add(test);
+    }
+
+    synchronized void failed(Example example, String test) {
+        row(example).failed.add(test);
+    }
+
+    synchronized void leftOut(Example example, String test, String reason) {
+        List<String> tests = row(example).leftOut.computeIfAbsent(reason, _ -> new ArrayList<>());
+        if (!tests.contains(test)) {
+            tests.add(test);
+        }
+    }
+
     private Row row(ClientRelease release) {
         return rows.computeIfAbsent(release, _ -> new Row());
     }
 
+    private Row row(Example example) {
+        return examples.computeIfAbsent(example, _ -> new Row());
+    }
+
     @Override
     public synchronized void close() throws IOException {
-        String head = ROW.formatted("client", "passed", "failed", "left out");
-        String text =
-                Stream.concat(
-                                Stream.of(head),
-                                rows.entrySet().stream()
-                                        .map(row -> row.getValue().text(row.getKey().title())))
-                        .collect(Collectors.joining());
+        StringBuilder text =
+                new StringBuilder(ROW.formatted("client", "passed", "failed", "left out"));
+        rows.forEach((release, row) -> text.append(row.text(release.title())));
+        examples.forEach((example, row) -> text.append(row.text(example.title())));
         Files.writeString(Path.of("target", "clients.txt"), text);
     }
 }

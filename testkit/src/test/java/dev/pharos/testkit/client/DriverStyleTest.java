@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Checks the drivers of the clients with their linters; that of Go is vetted when it is built. */
+/**
+ * Checks the drivers of the clients and the examples with their linters; the driver of Go is vetted
+ * when it is built.
+ */
 final class DriverStyleTest {
     @Test
     void npmDriverPassesEslint() throws Exception {
@@ -25,6 +28,21 @@ final class DriverStyleTest {
                 "check",
                 "--no-cache",
                 "--extend-exclude=target");
+    }
+
+    @Test
+    void pythonExamplePassesRuff() throws Exception {
+        SdkBuild ruff = SdkBuild.ruff();
+        assumeThat(ruff.missing()).as("Ruff is installed").isEmpty();
+        assertPasses(
+                Example.PYTHON.folder(), ruff.file("target/ruff/bin/ruff"), "check", "--no-cache");
+    }
+
+    /** Takes a second, because the example has the driver's versions, which Go has cached. */
+    @Test
+    void goExamplePassesVet() throws Exception {
+        assumeThat(SdkBuild.go().missing()).as("Go and its SDK are installed").isEmpty();
+        assertPasses(Example.GO.folder(), "go", "vet", ".");
     }
 
     private static void assertPasses(Path folder, String... linter) throws Exception {

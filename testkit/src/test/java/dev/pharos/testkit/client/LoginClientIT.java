@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +91,24 @@ final class LoginClientIT {
             assertThat(List.of(published.need("ok"), published.find("done").orElse("false")))
                     .contains("false");
         }
+    }
+
+    /** Source: the two requests of APISIX's {@code apisix/discovery/nacos}. */
+    @Test
+    void servesTheDiscoveryOfApisix() {
+        Curl curl = fixture.curl();
+        String login = curl.ask("POST", "/v1/auth/login", "username", "app", "password", PASSWORD);
+        String token = Json.parse(login).text("accessToken", "");
+        String instance = "/v1/ns/instance?serviceName=routed&ip=20.18.7.3&accessToken=" + token;
+        curl.ask("POST", instance + "&port=8080&weight=2");
+        curl.ask("POST", instance + "&port=8081&enabled=false");
+        String list = "/v1/ns/instance/list?healthyOnly=true&serviceName=routed";
+        String where = "&namespaceId=public&groupName=DEFAULT_GROUP";
+
+        assertThat(curl.ask("GET", list + "&accessToken=" + token + where))
+                .contains("\"hosts\":[{", "\"ip\":\"20.18.7.3\"", "\"port\":8080", "\"weight\":2.0")
+                .doesNotContain("\"port\":8081");
+        assertThat(curl.send("GET", list + where).statusCode()).isEqualTo(403);
     }
 
     private static void assumeRuns(ClientRelease release) {

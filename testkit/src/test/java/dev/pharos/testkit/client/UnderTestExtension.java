@@ -82,7 +82,7 @@ final class UnderTestExtension implements ExecutionCondition, ParameterResolver,
                 .value();
     }
 
-    private static ClientTable table(ExtensionContext context) {
+    static ClientTable table(ExtensionContext context) {
         return context.getRoot()
                 .getStore(HERE)
                 .computeIfAbsent(ClientTable.class, _ -> new ClientTable(), ClientTable.class);

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 /** Checks all shell scripts with ShellCheck. */
 final class ShellCheckTest {
     private static final String SCRIPTS =
-            "pharos .ci/run bin/* console/*.sh $(find bench -maxdepth 1 -type f ! -name pom.xml)";
+            "pharos .ci/run bin/* console/*.sh examples/*/run.sh"
+                    + " $(find bench -maxdepth 1 -type f ! -name pom.xml)";
 
     @Test
     void scriptsPassShellCheck() throws Exception {

@@ -1,0 +1,11 @@
+spring:
+  application:
+    name: consumer
+  cloud:
+    nacos:
+      server-addr: ${NACOS_ADDRESS:127.0.0.1:8848}
+      username: ${NACOS_USERNAME:}
+      password: ${NACOS_PASSWORD:}
+
+server:
+  port: 0 # any free one

@@ -1,0 +1,85 @@
+package dev.pharos.testkit.client;
+
+import dev.pharos.testkit.repository.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The applications in {@code examples/}. */
+enum Example {
+    SPRING_CLOUD("spring-cloud", "provider"),
+    DUBBO("dubbo", "dubbo-provider"),
+    PYTHON("python", "python-example"),
+    GO("go", "go-example");
+
+    private static final Pattern STEP =
+            Pattern.compile("^ {4}(\\S.*)$|prints `([^`]+)`", Pattern.MULTILINE);
+
+    private final String folder;
+    private final String service;
+
+    /** What a README tells its reader. */
+    sealed interface Step {
+        /** A command to type. */
+        record Command(String line) implements Step {}
+
+        /** A text that the example prints then. */
+        record Output(String text) implements Step {}
+    }
+
+    Example(String folder, String service) {
+        this.folder = folder;
+        this.service = service;
+    }
+
+    String title() {
+        return "examples/" + folder;
+    }
+
+    Path folder() {
+        return Repository.top().resolve(title());
+    }
+
+    /** Returns the service that it registers. */
+    String service() {
+        return service;
+    }
+
+    boolean isJava() {
+        return this == SPRING_CLOUD || this == DUBBO;
+    }
+
+    /** Returns the steps of its README; the first one starts it. */
+    List<Step> steps() throws IOException {
+        return STEP.matcher(Files.readString(folder().resolve("README.md")))
+                .results()
+                .<Step>map(
+                        step ->
+                                step.group(1) != null
+                                        ? new Step.Command(step.group(1))
+                                        : new Step.Output(step.group(2)))
+                .toList();
+    }
+
+    /** Returns why this machine cannot run it, in one line; empty when it can. */
+    Optional<String> missing() {
+        return switch (this) {
+            case SPRING_CLOUD, DUBBO ->
+                    ExampleHost.has("mvn") ? Optional.empty() : Optional.of("needs mvn");
+            case PYTHON -> SdkBuild.pythonAsync().missing();
+            case GO -> SdkBuild.go().missing();
+        };
+    }
+
+    /** Returns the command that downloads its libraries, which it cannot do where it is run. */
+    String download() {
+        return switch (this) {
+            case SPRING_CLOUD, DUBBO -> "mvn --batch-mode --quiet package";
+            case PYTHON -> "python3 -m venv .venv && .venv/bin/pip install -r requirements.txt";
+            case GO -> "go mod download";
+        };
+    }
+}
