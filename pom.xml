@@ -401,6 +401,7 @@
                         <includes>
                             <include>*/src/**/*.java</include>
                             <include>testkit/clients/driver/**/*.java</include>
+                            <include>examples/*/*/src/**/*.java</include>
                         </includes>
                         <googleJavaFormat>
                             <version>${google-java-format.version}</version>
@@ -436,6 +437,7 @@
                                 <sourceDirectory>testkit/src</sourceDirectory>
                                 <sourceDirectory>testkit/clients/driver</sourceDirectory>
                                 <sourceDirectory>bench/src</sourceDirectory>
+                                <sourceDirectory>examples</sourceDirectory>
                             </sourceDirectories>
                         </configuration>
                     </execution>

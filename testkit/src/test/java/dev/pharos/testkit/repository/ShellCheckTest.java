@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Checks all shell scripts with ShellCheck. */
 final class ShellCheckTest {
     private static final String SCRIPTS =
-            "pharos .ci/run .mvn/run bin/pharos bin/*.sh console/*.sh"
+            "pharos .ci/run .mvn/run bin/pharos bin/*.sh console/*.sh examples/*/run.sh"
                     + " $(find bench -maxdepth 1 -type f ! -name pom.xml)";
 
     @Test
