@@ -35,15 +35,6 @@ public final class Main {
     /** An invariant was violated; the node must be replaced, because its state may be wrong. */
     private static final int BROKEN = 70;
 
-    /** The security property {@code networkaddress.cache.ttl} overrides it. */
-    private static final String NAMES_KEPT = "sun.net.inetaddr.ttl";
-
-    /**
-     * Host names of cluster nodes appear and move at run time; the JVM's default cache time is 30
-     * s.
-     */
-    private static final String NAMES_KEPT_SECONDS = "2";
-
     private static final Duration CLOSING_MAX = Duration.ofSeconds(9);
 
     private static final String LOGIN_OF_LAST_START =
@@ -78,7 +69,7 @@ public final class Main {
     }
 
     private int run(Arguments.Start start) throws InterruptedException {
-        System.setProperty(NAMES_KEPT, NAMES_KEPT_SECONDS);
+        HostNameCache.shorten();
         try {
             Path home = Path.of(System.getProperty(LoadedSettings.HOME, ""));
             LoadedSettings loaded = new SettingsLoader(start, home).read();
