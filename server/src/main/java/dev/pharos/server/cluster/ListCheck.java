@@ -50,7 +50,8 @@ record ListCheck(
                 new SeedListWatcher.Settings(
                         new SeedListWatcher.Location.InKey("the list", text),
                         own.settings().standardPort(),
-                        own.settings().size()),
+                        own.settings().size(),
+                        own.settings().ownHost()),
                 own.resolver());
     }
 

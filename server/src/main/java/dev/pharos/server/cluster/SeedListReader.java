@@ -44,9 +44,18 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
                     FindingKind.LIST_UNUSABLE.at(source, String.valueOf(e.getMessage())));
         }
         SeedNode first = seeds.seeds().getFirst();
-        return seeds.seeds().size() == 1 && first.isDnsName()
+        return seeds.seeds().size() == 1 && first.isDnsName() && !isOnlyThisNode(first)
                 ? named(first, source)
                 : new SeedList(seeds, source, Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * Returns whether a name is that of this node, in a cluster of one. The node must keep that
+     * name: known by its IP address, it would appear twice once the list names further nodes.
+     */
+    private boolean isOnlyThisNode(SeedNode seed) {
+        return settings.size() == 1
+                && settings.ownHost().equals(Optional.of(seed.address().host()));
     }
 
     /** Either all nodes or none must have an address that leads every machine to itself. */

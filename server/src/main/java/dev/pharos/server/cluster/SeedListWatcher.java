@@ -42,8 +42,15 @@ public final class SeedListWatcher {
      *
      * @param standardPort the port of entries that have none
      * @param size number of nodes behind a DNS name; 0 if it is not set
+     * @param ownHost the host that this node announces
      */
-    public record Settings(Location location, int standardPort, int size) {}
+    public record Settings(
+            Location location, int standardPort, int size, Optional<String> ownHost) {
+        /** Settings of a node whose own host is unknown. */
+        public Settings(Location location, int standardPort, int size) {
+            this(location, standardPort, size, Optional.empty());
+        }
+    }
 
     /** Resolves host names. May block. */
     public interface Resolver {

@@ -10,6 +10,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -24,6 +25,25 @@ final class SeedListWatcherTest {
     @AfterEach
     void close() {
         runtime.close();
+    }
+
+    @Test
+    void theOnlyNodeKeepsItsOwnName() throws IOException {
+        assertThat(readAtNodeA("a:8848", 1)).isEqualTo("a:8848");
+        assertThat(readAtNodeA("all:8848", 1)).isEqualTo("10.0.0.1:8848");
+        assertThat(readAtNodeA("a:8848", 0))
+                .as("may be the name of several")
+                .isEqualTo("10.0.0.1:8848");
+    }
+
+    private static String readAtNodeA(String list, int size) throws IOException {
+        var settings =
+                new SeedListWatcher.Settings(
+                        new SeedListWatcher.Location.InKey("list", list),
+                        8848,
+                        size,
+                        Optional.of("a"));
+        return new SeedListReader(settings, _ -> List.of("10.0.0.1")).read().seeds().toString();
     }
 
     @Test

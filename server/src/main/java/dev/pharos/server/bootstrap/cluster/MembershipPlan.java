@@ -69,7 +69,10 @@ public record MembershipPlan(
                                 SettingKeys.MEMBER_LIST.name(), members);
         return new MembershipPlan(
                 new SeedListWatcher.Settings(
-                        location, announced.port(), settings.of(SettingKeys.CLUSTER_SIZE)),
+                        location,
+                        announced.port(),
+                        settings.of(SettingKeys.CLUSTER_SIZE),
+                        Optional.of(announced.host())),
                 Optional.of(secret).filter(text -> !text.isBlank() && !makesSecret),
                 makesSecret,
                 offset,
