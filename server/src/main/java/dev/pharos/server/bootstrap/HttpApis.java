@@ -258,6 +258,10 @@ final class HttpApis {
         return all;
     }
 
+    NodeHealth health() {
+        return health;
+    }
+
     /** Returns the operations of the main port. */
     List<Operation> operations() {
         return List.copyOf(operations);

@@ -173,7 +173,13 @@ public final class NodeAssembly implements AutoCloseable {
                     new PrometheusPage(
                             meters,
                             new NodeStats(
-                                    services, configs, udpSubscriptions, grpc, http, info.view()));
+                                    services,
+                                    configs,
+                                    udpSubscriptions,
+                                    grpc,
+                                    http,
+                                    info.view(),
+                                    httpApis.health()));
             closing.push(page::close);
 
             this.readiness = info.readiness();

@@ -3,11 +3,13 @@ package dev.pharos.server.bootstrap;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.api.grpc.GrpcServer;
 import dev.pharos.server.api.http.HttpServer;
+import dev.pharos.server.api.node.NodeHealth;
 import dev.pharos.server.api.udp.UdpSubscriptions;
 import dev.pharos.server.metrics.NodeGauges;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.Findings.Finding;
 import dev.pharos.server.spi.PeerLiveness;
 import dev.pharos.server.spi.RaftRole;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -25,7 +27,8 @@ record NodeStats(
         UdpSubscriptions pushes,
         GrpcServer grpc,
         HttpServer http,
-        ClusterView view)
+        ClusterView view,
+        NodeHealth health)
         implements Supplier<NodeGauges> {
     private static final long TIMEOUT_SECONDS = 1;
 
@@ -51,7 +54,10 @@ record NodeStats(
                                 gauge ->
                                         new NodeGauges.Memory(
                                                 gauge.name(), gauge.used(), gauge.limit()))
-                        .toList());
+                        .toList(),
+                new NodeGauges.Health(
+                        health.isWritable(),
+                        health.findings().get().stream().map(Finding::name).toList()));
     }
 
     private static List<NodeGauges.Node> nodes(ClusterView.Cluster cluster) {

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /**
  * Collects all metrics under their names: those that Nacos has under Nacos' names, others with the
@@ -93,6 +94,7 @@ final class NacosMetrics implements MultiCollector {
         monitor(gauges, "naming", "httpHealthCheck", probes.count("http"));
         monitor(gauges, "naming", "tcpHealthCheck", probes.count("tcp"));
         monitor(gauges, "naming", "serviceCount", now.services());
+        monitor(gauges, "naming", "domCount", now.services()); // the older board of Nacos asks so
         monitor(gauges, "naming", "ipCount", now.instances());
         monitor(gauges, "naming", "subscriberCount", now.subscriptions().all());
         HistogramValues pushes = meters.push().services().snapshot();
@@ -256,6 +258,27 @@ final class NacosMetrics implements MultiCollector {
                 "Round-trip time of pings to other nodes",
                 trips);
         NodeMetrics.add(all, now.nodes());
+        health(all, now.health());
+    }
+
+    private static void health(MetricSnapshots.Builder all, NodeGauges.Health now) {
+        all.metricSnapshot(
+                GaugeSnapshot.builder()
+                        .name("pharos_writable")
+                        .help("1 if this node accepts all durable writes")
+                        .dataPoint(point(Labels.EMPTY, now.isWritable() ? 1 : 0))
+                        .build());
+        GaugeSnapshot.Builder findings =
+                GaugeSnapshot.builder()
+                        .name("pharos_findings")
+                        .help("Number of present findings with this code");
+        now.findings().stream()
+                .collect(Collectors.groupingBy(code -> code, Collectors.counting()))
+                .forEach(
+                        (code, count) ->
+                                findings.dataPoint(
+                                        point(Labels.of("code", code), count.doubleValue())));
+        all.metricSnapshot(findings.build());
     }
 
     private static void memory(

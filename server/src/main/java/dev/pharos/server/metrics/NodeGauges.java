@@ -11,7 +11,12 @@ import java.util.List;
  * @param memory usage of each kind of state that has a limit
  */
 public record NodeGauges(
-        Naming naming, Config config, int connections, List<Node> nodes, List<Memory> memory) {
+        Naming naming,
+        Config config,
+        int connections,
+        List<Node> nodes,
+        List<Memory> memory,
+        Health health) {
     public NodeGauges {
         nodes = List.copyOf(nodes);
         memory = List.copyOf(memory);
@@ -39,6 +44,18 @@ public record NodeGauges(
      * @param revision revision of the newest change
      */
     public record Config(int configs, int longPolls, long revision) {}
+
+    /**
+     * Health of this node.
+     *
+     * @param isWritable whether it accepts all durable writes
+     * @param findings the code of each finding; a code occurs once for each place
+     */
+    public record Health(boolean isWritable, List<String> findings) {
+        public Health {
+            findings = List.copyOf(findings);
+        }
+    }
 
     /**
      * Memory usage of one kind of state. Unit: bytes.

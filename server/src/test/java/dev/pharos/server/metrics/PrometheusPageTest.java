@@ -25,7 +25,9 @@ final class PrometheusPageTest {
                                     "UNKNOWN",
                                     Double.NaN,
                                     Double.NaN)),
-                    List.of(new NodeGauges.Memory("config", 40, 50)));
+                    List.of(new NodeGauges.Memory("config", 40, 50)),
+                    new NodeGauges.Health(
+                            false, List.of("entry-refused", "no-majority", "entry-refused")));
 
     private final Meters meters = Meters.of("/nacos");
     private final PrometheusPage page = new PrometheusPage(meters, () -> CENSUS);
@@ -41,6 +43,7 @@ final class PrometheusPageTest {
                 .contains(
                         "# TYPE nacos_monitor gauge",
                         "nacos_monitor{module=\"naming\",name=\"serviceCount\"} 3.0",
+                        "nacos_monitor{module=\"naming\",name=\"domCount\"} 3.0",
                         "nacos_monitor{module=\"naming\",name=\"ipCount\"} 5.0",
                         "nacos_monitor{module=\"naming\",name=\"subscriberCount\"} 7.0",
                         "nacos_monitor{module=\"naming\",name=\"leaderStatus\"} 0.0",
@@ -52,6 +55,15 @@ final class PrometheusPageTest {
                         "nacos_naming_publisher{version=\"v1\"} 11.0",
                         "nacos_naming_publisher{version=\"v2\"} 13.0",
                         "pharos_revision 23.0");
+    }
+
+    @Test
+    void reportsHealthAndCountsFindingsByCode() {
+        assertThat(text().lines())
+                .contains(
+                        "pharos_writable 0.0",
+                        "pharos_findings{code=\"entry-refused\"} 2.0",
+                        "pharos_findings{code=\"no-majority\"} 1.0");
     }
 
     @Test

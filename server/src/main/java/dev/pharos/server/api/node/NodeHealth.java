@@ -119,8 +119,13 @@ public record NodeHealth(
                                 () -> json.text("status", UP)));
     }
 
+    /** Returns whether the node accepts all durable writes. */
+    public boolean isWritable() {
+        return durableReason().isEmpty();
+    }
+
     public int durableCode() {
-        return durableReason().isEmpty() ? 200 : NOT_NOW;
+        return isWritable() ? 200 : NOT_NOW;
     }
 
     private static void down(JsonWriter json, Fault fault, Optional<Part> only) {
