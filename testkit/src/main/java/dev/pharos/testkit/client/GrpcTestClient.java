@@ -53,7 +53,12 @@ public final class GrpcTestClient implements AutoCloseable {
      * @param ip address that the client reports
      */
     public static GrpcTestClient open(int port, String ip) {
-        return open(NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext(), ip);
+        return open("127.0.0.1", port, ip);
+    }
+
+    /** Does the same with a server at another loopback address. */
+    public static GrpcTestClient open(String server, int port, String ip) {
+        return open(NettyChannelBuilder.forAddress(server, port).usePlaintext(), ip);
     }
 
     /**

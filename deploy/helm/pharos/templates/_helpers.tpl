@@ -1,0 +1,42 @@
+{{/* At most 52 characters, because Kubernetes appends 11 to it in a label of each pod. */}}
+{{- define "pharos.name" -}}
+{{- ternary .Release.Name (printf "%s-pharos" .Release.Name) (contains "pharos" .Release.Name) | trunc 52 | trimSuffix "-" -}}
+{{- end }}
+
+{{- define "pharos.selector" -}}
+app.kubernetes.io/name: pharos
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{- define "pharos.labels" -}}
+{{ include "pharos.selector" . }}
+app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
+app.kubernetes.io/managed-by: {{ .Release.Service }}
+{{- end }}
+
+{{/* What follows the name of a pod in its host name. */}}
+{{- define "pharos.domain" -}}
+{{ include "pharos.name" . }}-nodes.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{- end }}
+
+{{- define "pharos.contextPath" -}}
+{{ trimSuffix "/" .Values.contextPath }}
+{{- end }}
+
+{{/* toJson, because Helm would write large numbers with an exponent. */}}
+{{- define "pharos.settings" -}}
+# The value settings of the chart.
+{{- range $key, $value := .Values.settings }}
+{{ $key }}={{ ternary $value (toJson $value) (kindIs "string" $value) | replace "\\" "\\\\" | replace "\n" "\\n" }}
+{{- end }}
+{{- end }}
+
+{{/* Pods are gone before the others can remove them from the cluster, so a majority must stay. */}}
+{{- define "pharos.refuseLossOfMajority" -}}
+{{- with lookup "v1" "ConfigMap" .Release.Namespace (include "pharos.name" .) }}
+{{- $present := get .data "cluster.conf" | trim | splitList "\n" | len }}
+{{- if le (mul 2 $.Values.replicas) $present }}
+{{- fail (printf "replicas: %v of the present %v nodes are no majority (expected: 7 to 5, or 5 to 3)" $.Values.replicas $present) }}
+{{- end }}
+{{- end }}
+{{- end }}

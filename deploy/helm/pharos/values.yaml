@@ -1,0 +1,85 @@
+# docs/containers.md explains how to install, upgrade and resize a cluster.
+
+image:
+  # Required. No image is published: build one, and push it to your registry.
+  repository: ""
+  # The chart's appVersion when empty.
+  tag: ""
+  pullPolicy: IfNotPresent
+  pullSecrets: []
+
+# Number of nodes: 1, 3, 5 or 7. Change it with helm upgrade, never with kubectl scale.
+replicas: 3
+
+# HTTP. gRPC is 1000 above, and the port for other nodes 1000 below. Choose it before the first start.
+port: 8848
+contextPath: /nacos
+clusterDomain: cluster.local
+
+# Any keys of docs/settings.md, such as nacos.core.auth.enabled: true. They go into a ConfigMap, so
+# give secret ones as variables from a Secret. A change restarts the nodes one after the other.
+settings: {}
+# Further variables, as in a pod, such as JVM_XMX.
+env: []
+
+# Secret whose key cluster-secret lets nodes recognize each other. When empty, the first installation
+# generates one. Required with helm template and tools built on it, which cannot look that one up.
+existingSecret: ""
+
+# Configurations are in this database if it has a host, and else on the volumes.
+mysql:
+  host: ""
+  port: 3306
+  database: nacos
+  user: nacos
+  # Secret with the key password.
+  existingSecret: ""
+  parameters: connectTimeout=1000&socketTimeout=3000
+
+# The volume of each node, for data and logs. Kubernetes lets no upgrade change these.
+storage:
+  size: 10Gi
+  # The default class when empty.
+  className: ""
+
+# The heap may take a quarter of the memory limit. There is no limit for the CPU, because a throttled
+# leader loses its place.
+resources:
+  requests:
+    cpu: 250m
+    memory: 1Gi
+  limits:
+    memory: 2Gi
+
+service:
+  type: ClusterIP
+  annotations: {}
+
+# Longest time for which a node hands over its lead and its clients before it stops.
+drainSeconds: 45
+# Time for which a restarted node must be ready before an upgrade restarts the next.
+minReadySeconds: 30
+# HTTPS, if the HTTP port refuses connections without TLS.
+probeScheme: HTTP
+
+# required: never two nodes on one machine. preferred: also for fewer machines than nodes.
+antiAffinity: required
+nodeSelector: {}
+tolerations: []
+priorityClassName: ""
+podAnnotations: {}
+
+# The user of the image. Set this to null where the platform assigns users, as OpenShift does.
+podSecurityContext:
+  runAsUser: 1000
+  runAsGroup: 1000
+  fsGroup: 1000
+
+# Further volumes, as in a pod, such as a Secret with certificates.
+volumes: []
+volumeMounts: []
+
+# For the Prometheus Operator.
+podMonitor:
+  enabled: false
+  labels: {}

@@ -1,0 +1,101 @@
+package dev.pharos.testkit.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
+import java.io.StringReader;
+import java.util.Map;
+import java.util.Properties;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the Helm chart asks of Kubernetes, as far as plain processes cannot show it. */
+final class HelmChartTest {
+    @Test
+    void passesTheLinterWithAllItsParts() throws Exception {
+        Programs.output(
+                Map.of(),
+                "helm",
+                "lint",
+                "--strict",
+                RenderedChart.FOLDER,
+                "--set=image.repository=own/pharos,image.pullSecrets={pull},podMonitor.enabled=true",
+                "--set=mysql.host=db,mysql.existingSecret=db,storage.className=fast",
+                "--set=antiAffinity=preferred,nodeSelector.disk=ssd,tolerations[0].operator=Exists",
+                "--set=env[0].name=JVM_XMX,env[0].value=1g,priorityClassName=high",
+                "--set=volumes[0].name=tls,volumes[0].secret.secretName=tls",
+                "--set=volumeMounts[0].name=tls,volumeMounts[0].mountPath=/tls");
+    }
+
+    @Test
+    void letsNodesMeetBeforeTheyAreReady() throws Exception {
+        RenderedChart chart = RenderedChart.with();
+        Document names =
+                chart.resource("Service", chart.statefulSet().text("serviceName")).at("spec");
+
+        assertThat(chart.statefulSet().text("podManagementPolicy")).isEqualTo("Parallel");
+        assertThat(names.text("clusterIP")).isEqualTo("None");
+        assertThat(names.text("publishNotReadyAddresses")).isEqualTo("true");
+        assertThat(names.items("ports"))
+                .map(port -> port.text("port"))
+                .containsExactly("8848", "9848", "7848");
+        assertThat(chart.resource("Service", "pharos").items("spec", "ports"))
+                .map(port -> port.text("port"))
+                .containsExactly("8848", "9848");
+        assertThat(chart.statefulSet().textMap("template", "metadata", "labels"))
+                .containsAllEntriesOf(names.textMap("selector"))
+                .containsAllEntriesOf(
+                        chart.resource("PodDisruptionBudget", "pharos")
+                                .textMap("spec", "selector", "matchLabels"));
+    }
+
+    @Test
+    void restartsPodsForNewSettingsButNotForMoreReplicas() throws Exception {
+        Document pod = RenderedChart.with().statefulSet().at("template");
+
+        assertThat(RenderedChart.with("replicas=5").statefulSet().at("template")).isEqualTo(pod);
+        assertThat(RenderedChart.with("settings.maxContent=1MB").statefulSet().at("template"))
+                .isNotEqualTo(pod);
+    }
+
+    @Test
+    void passesSettingsAsTheyAreWritten() throws Exception {
+        RenderedChart chart =
+                RenderedChart.with("settings.size=10000000", "settings.word=a\\\\b: #c");
+        Properties settings = new Properties();
+
+        settings.load(
+                new StringReader(
+                        chart.resource("ConfigMap", "pharos").text("data", "custom.properties")));
+
+        assertThat(settings).isEqualTo(Map.of("size", "10000000", "word", "a\\b: #c"));
+    }
+
+    @Test
+    void generatesNoSecretBesideAnExistingOne() throws Exception {
+        RenderedChart chart = RenderedChart.with("existingSecret=own");
+
+        assertThat(chart.resources()).map(one -> one.text("kind")).doesNotContain("Secret");
+        assertThat(
+                        chart.container()
+                                .at("env")
+                                .named("PHAROS_CLUSTER_SECRET")
+                                .text("valueFrom", "secretKeyRef", "name"))
+                .isEqualTo("own");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "image.repository=, no image is published",
+        "replicas=2, replicas",
+        "replicaCount=5, replicaCount",
+        "mysql.host=db, mysql.existingSecret is missing"
+    })
+    void refuses(String value, String message) throws Exception {
+        ProcessResult result = RenderedChart.template(value);
+
+        assertThat(result.status()).isOne();
+        assertThat(result.text()).contains(message);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.pharos.testkit.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
+import dev.pharos.testkit.repository.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+
+/** Runs programs that a machine may lack; a test that needs one is then left out. */
+final class Programs {
+    private Programs() {}
+
+    static void assumeInstalled(String program) {
+        assumeTrue(
+                Arrays.stream(System.getenv("PATH").split(":"))
+                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))),
+                program + " is not on the PATH; .ci/run shows where to get it");
+    }
+
+    /** Runs a command at the top of the repository. */
+    static ProcessResult run(Map<String, String> variables, String... words)
+            throws IOException, InterruptedException {
+        assumeInstalled(words[0]);
+        return UnpackedDistribution.run(Repository.top(), variables, words);
+    }
+
+    /** Returns the output of a command that must succeed. */
+    static String output(Map<String, String> variables, String... words)
+            throws IOException, InterruptedException {
+        ProcessResult result = run(variables, words);
+        assertThat(result.status()).as(result.text()).isZero();
+        return result.text();
+    }
+}
