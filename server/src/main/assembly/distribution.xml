@@ -44,6 +44,8 @@
             <outputDirectory>deploy</outputDirectory>
             <excludes>
                 <exclude>README.md</exclude>
+                <!-- the secrets of a local Compose project -->
+                <exclude>**/.env</exclude>
             </excludes>
             <fileMode>0644</fileMode>
         </fileSet>

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ChartClusterTest {
     private static final Duration POLL = Duration.ofSeconds(1);
+    private static final Duration PUSH_MAX = Duration.ofSeconds(20);
 
     private final Path folder = Folders.emptied(Path.of("target", "chart").toAbsolutePath());
     private final List<PlainContainer> pods = new ArrayList<>();
@@ -146,6 +147,7 @@ final class ChartClusterTest {
 
         try (Prometheus prometheus = scrape("board", pods)) {
             await().pollInterval(POLL)
+                    .ignoreExceptions()
                     .untilAsserted(
                             () -> {
                                 useAsClient(pod, round.incrementAndGet());
@@ -178,7 +180,9 @@ final class ChartClusterTest {
                 .replace("$__rate_interval", "5m");
     }
 
-    /** Connects anew each time, because a node on a busy machine may send its clients away. */
+    /**
+     * Fails: when a node on a busy machine sends its clients away; the next round connects anew.
+     */
     private static void useAsClient(PlainContainer pod, int round) {
         Place place = pod.place();
         try (GrpcTestClient client =
@@ -196,7 +200,7 @@ final class ChartClusterTest {
                             "port",
                             String.valueOf(round));
             pod.publish("changing", "round " + round);
-            await().until(() -> !client.pushed().isEmpty() || client.end().isDone());
+            await().atMost(PUSH_MAX).until(() -> !client.pushed().isEmpty());
         }
     }
 

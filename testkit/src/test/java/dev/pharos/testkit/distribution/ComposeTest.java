@@ -90,7 +90,10 @@ final class ComposeTest {
         try (MariaDb database = MariaDb.start(folder.resolve("database"))) {
             Map<String, String> mysql = services.textMap("mysql", "environment");
             database.run(
-                    "CREATE USER %1$s@'127.0.0.1' IDENTIFIED BY '%2$s'; GRANT ALL ON %3$s.* TO %1$s@'127.0.0.1'"
+                    """
+                    CREATE USER %1$s@'127.0.0.1' IDENTIFIED BY '%2$s';
+                    GRANT ALL ON %3$s.* TO %1$s@'127.0.0.1'
+                    """
                             .formatted(
                                     mysql.get("MYSQL_USER"),
                                     mysql.get("MYSQL_PASSWORD"),
