@@ -7,6 +7,9 @@ BIN=$(dirname "$(readlink -f "$0")")
 # shellcheck source=bin/home.sh
 . "$BIN/home.sh"
 LIB=${DEMO_LIB:-$LIB}
+LOGIN=
+DATABASE_PID=
+SLEEP_PID=
 
 usage() {
     cat <<'TEXT'
@@ -50,8 +53,10 @@ read_flags() {
 
 # Runs a command without the caller's variables, which may name a real cluster or database.
 isolated() {
-    env -i "PATH=$PATH" "PHAROS_JAVA_HOME=$JAVA_HOME" "PHAROS_JAVA_OPTS=${PHAROS_JAVA_OPTS:-}" "$@"
+    env -i "PATH=$PATH" "PHAROS_JAVA_HOME=$JAVA_HOME" "PHAROS_JAVA_OPTS=$(flags_without_settings)" "$@"
 }
+
+flags_without_settings() { say "${PHAROS_JAVA_OPTS:-}" | tr -s '[:space:]' '\n' | grep '^-X' | tr '\n' ' '; }
 
 need_mariadb() {
     PATH=$PATH:/usr/sbin:/usr/libexec
@@ -119,7 +124,7 @@ start_nodes() {
         make_node "$port"
         started=$(isolated sh "$SCRATCH/$port/bin/startup.sh") ||
             die "the demo cannot begin; --port selects other ports than $PORTS"
-        LOGIN=$(say "$started" | sed -n 's/^administrator: \(user .*, password [^ ]*\).*/\1/p')${LOGIN:-}
+        LOGIN=$(say "$started" | sed -n 's/^administrator: \(user .*, password [^ ]*\).*/\1/p')$LOGIN
     done
 }
 
@@ -129,7 +134,7 @@ add_samples() {
 }
 
 show_what_to_try() {
-    url=http://127.0.0.1:$PORT/nacos
+    url=http://127.0.0.1:$((PORT + 2))/nacos # of the node that is not killed
     cat <<TEXT
 
 Three nodes run on $PORTS, reachable from this machine only.
@@ -158,7 +163,7 @@ clean_up() {
     trap '' INT TERM HUP PIPE
     set +e # a closed terminal must not end the clean-up
     say "ending the demo ..."
-    [ -z "${SLEEP_PID:-}" ] || kill "$SLEEP_PID" 2>/dev/null
+    [ -z "$SLEEP_PID" ] || kill "$SLEEP_PID" 2>/dev/null
     stopping=
     for port in $PORTS; do
         [ -d "$SCRATCH/$port" ] || continue
@@ -168,7 +173,7 @@ clean_up() {
     for pid in $stopping; do
         wait "$pid"
     done
-    if [ -n "${DATABASE_PID:-}" ]; then
+    if [ -n "$DATABASE_PID" ]; then
         kill -9 "$DATABASE_PID" 2>/dev/null
         wait "$DATABASE_PID" 2>/dev/null
     fi

@@ -19,10 +19,22 @@ tests:
             exp_annotations: &down
               summary: No node answers Prometheus. Run pharos doctor on each.
 
-  - name: all pods are gone
+  - name: all pods of one of two clusters are gone
     interval: 1m
     input_series:
       - { series: 'up{job="pharos", instance="a"}', values: 1 1 stale }
+      - { series: 'up{job="pharos-2", instance="b"}', values: 1x10 }
+    alert_rule_test:
+      - alertname: PharosDown
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: pharos }
+            exp_annotations: *down
+
+  - name: no job has pharos in its name
+    interval: 1m
+    input_series:
+      - { series: 'up{job="other", instance="a"}', values: 1x10 }
     alert_rule_test:
       - alertname: PharosDown
         eval_time: 4m

@@ -3,8 +3,12 @@ groups:
   - name: pharos
     rules:
       # Without an answer there are no metrics of Pharos, so only the name of the job tells what it is.
+      # A job whose targets are all gone is remembered for a day.
       - alert: PharosDown
-        expr: max by (job) (up{job=~".*pharos.*"}) == 0 or absent(up{job=~".*pharos.*"})
+        expr: >-
+          max by (job) (up{job=~".*pharos.*"}) == 0
+          or count by (job) (last_over_time(up{job=~".*pharos.*"}[1d])) unless count by (job) (up)
+          or absent(last_over_time(up{job=~".*pharos.*"}[1d]))
         for: 1m
         labels:
           severity: critical

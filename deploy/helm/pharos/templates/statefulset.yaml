@@ -131,17 +131,22 @@ spec:
               containerPort: {{ add .Values.port 1000 }}
             - name: peers
               containerPort: {{ sub .Values.port 1000 }}
-          # Liveness depends neither on other nodes nor on the database: a restart brings back neither.
+          # A new pod counts only once it takes writes. Otherwise an upgrade whose pods cannot join, or
+          # cannot use the database, would go on to the last working one.
           startupProbe:
-            httpGet: &liveness
-              path: {{ include "pharos.contextPath" . }}/v1/console/health/liveness
+            httpGet:
+              path: {{ include "pharos.contextPath" . }}/actuator/health/durable
               port: http
               scheme: {{ .Values.probeScheme }}
             periodSeconds: 2
             timeoutSeconds: 2
-            failureThreshold: 300
+            failureThreshold: 1800
+          # Depends neither on other nodes nor on the database: a restart brings back neither.
           livenessProbe:
-            httpGet: *liveness
+            httpGet:
+              path: {{ include "pharos.contextPath" . }}/v1/console/health/liveness
+              port: http
+              scheme: {{ .Values.probeScheme }}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6

@@ -1,6 +1,5 @@
 package dev.pharos.server.bootstrap;
 
-
 import dev.pharos.server.settings.SettingKeys;
 import java.util.List;
 import java.util.Map;

@@ -81,9 +81,8 @@ public final class Main {
             NodeRunner node =
                     NodeRunner.start(loaded, Path.of(start.data()), this::stopAfterFailure);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> end(node), "pharos-end"));
-            stopFile
-                    .delete(); // left by an interrupted request; one that still waits creates it
-                               // again
+            // An interrupted request may have left the file; one that waits creates it again.
+            stopFile.delete();
             Optional<FirstLoginFile> loginFile =
                     start.firstLogin().map(file -> new FirstLoginFile(Path.of(file)));
             if (loginFile.isPresent()) {

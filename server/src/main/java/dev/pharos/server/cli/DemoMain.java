@@ -1,10 +1,13 @@
 package dev.pharos.server.cli;
 
+import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
+
 import dev.pharos.server.cli.client.NodeClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 
 /** Fills the cluster of {@code bin/demo.sh} with sample services and configurations. */
 final class DemoMain {
@@ -30,10 +33,10 @@ final class DemoMain {
     }
 
     /** Arguments: the data folder of one node, and the HTTP ports of all. */
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) {
         try {
             DemoMain demo = new DemoMain(new TargetNode(Path.of(arguments[0])).client());
-            demo.awaitWrites();
+
             demo.addConfigurations();
             for (int i = 1; i < arguments.length; i++) {
                 demo.addInstances(Integer.parseInt(arguments[i]), "zone-" + i);
@@ -41,14 +44,6 @@ final class DemoMain {
         } catch (IOException e) {
             System.err.println("pharos: the samples cannot be stored: " + e.getMessage());
             System.exit(1);
-        }
-    }
-
-    private void awaitWrites() throws IOException, InterruptedException {
-        long end = System.nanoTime() + READY_MAX.toNanos();
-        while (!node.find("/actuator/health/durable", Map.of()).isSuccess()
-                && System.nanoTime() - end < 0) {
-            Thread.sleep(RETRY);
         }
     }
 
@@ -95,8 +90,14 @@ final class DemoMain {
                         "zone=" + zone));
     }
 
+    /** Repeats a write while the new cluster is not ready for it. */
     private void send(String path, Map<String, String> form) throws IOException {
+        long end = System.nanoTime() + READY_MAX.toNanos();
         NodeClient.Response response = node.send(path, Map.of(), form);
+        while (response.status() == HTTP_UNAVAILABLE && System.nanoTime() - end < 0) {
+            LockSupport.parkNanos(RETRY.toNanos());
+            response = node.send(path, Map.of(), form);
+        }
         if (!response.isSuccess()) {
             throw node.refused(response);
         }

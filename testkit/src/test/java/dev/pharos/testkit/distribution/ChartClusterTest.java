@@ -56,7 +56,7 @@ final class ChartClusterTest {
                     chart.start(home.folder(), chart.place(ordinal, "127.0.7.1" + ordinal, hosts)));
         }
         for (PlainContainer pod : pods) {
-            awaitProbe("startupProbe", pod);
+            awaitProbe("livenessProbe", pod);
         }
     }
 
@@ -69,11 +69,14 @@ final class ChartClusterTest {
     @Order(1)
     void foundsAClusterOnceTheNamesResolve() throws Exception {
         for (PlainContainer pod : pods) {
-            assertThat(chart.passes("livenessProbe", pod)).isTrue();
+            assertThat(chart.passes("startupProbe", pod)).as("stops an upgrade").isFalse();
+        }
+        for (PlainContainer pod : pods) {
             pod.place().publish();
         }
         for (PlainContainer pod : pods) {
             pod.awaitMember();
+            awaitProbe("startupProbe", pod);
             awaitProbe("readinessProbe", pod);
             await().untilAsserted(
                             () ->
@@ -85,7 +88,7 @@ final class ChartClusterTest {
                                                     "peer-port-open"));
         }
         PlainContainer first = pods.getFirst();
-        assertThat(first.publish("kept", "before")).isEqualTo("true");
+        awaitPublished(first, "before");
         assertThat(pods.getLast().read("kept")).isEqualTo("before");
         assertThat(first.curl().ask("GET", "/prometheus")).as("with the setting").isEqualTo("[]");
         assertThat(first.home().resolve("data/logs/nacos-cluster.log")).isNotEmptyFile();
@@ -237,17 +240,18 @@ final class ChartClusterTest {
         old.close();
         hosts.remove(old.place().name());
         await().until(() -> stays.health().contains("entry-unresolved"));
-        assertThat(stays.publish("kept", "meanwhile")).isEqualTo("true");
+        awaitPublished(stays, "meanwhile");
 
         PlainContainer next = chart.start(old.home(), chart.place(2, "127.0.7.22", hosts));
         pods.set(2, next);
-        awaitProbe("startupProbe", next);
+        awaitProbe("livenessProbe", next);
         next.place().publish();
         next.awaitMember();
+        awaitProbe("startupProbe", next);
         awaitProbe("readinessProbe", next);
         assertThat(next.read("kept")).isEqualTo("meanwhile");
         pods.get(1).close(); // a majority now needs the new pod
-        await().untilAsserted(() -> assertThat(stays.publish("kept", "after")).isEqualTo("true"));
+        awaitPublished(stays, "after");
         assertThat(next.read("kept")).isEqualTo("after");
     }
 
@@ -286,6 +290,11 @@ final class ChartClusterTest {
         assertThat(hook.status()).as("not that of timeout").isZero();
         assertThat(hook.text()).containsOnlyOnce("no other node");
         assertThat(pods.getFirst().stop()).isZero();
+    }
+
+    /** An election may refuse a write, also without a fault on a busy machine. */
+    private static void awaitPublished(PlainContainer pod, String content) {
+        await().untilAsserted(() -> assertThat(pod.publish("kept", content)).isEqualTo("true"));
     }
 
     private void awaitProbe(String probe, PlainContainer pod) {

@@ -77,7 +77,7 @@ final class ChartResizeFaultIT {
             pods.add(start(chart, pods.size(), hosts));
         }
         for (PlainContainer pod : pods) {
-            await().failFast(pod::requireRunning).until(() -> chart.passes("startupProbe", pod));
+            await().failFast(pod::requireRunning).until(() -> chart.passes("livenessProbe", pod));
         }
         for (PlainContainer pod : pods) {
             chart.mountConfigMaps(pod.home());

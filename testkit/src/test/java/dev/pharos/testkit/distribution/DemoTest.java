@@ -83,6 +83,7 @@ final class DemoTest {
             demo.destroy();
             assertThat(demo.waitFor()).isZero();
             assertThat(scratch).doesNotExist();
+            assertThat(temp.resolve("real")).doesNotExist();
             await().until(() -> started.stream().noneMatch(ProcessHandle::isAlive));
         } finally {
             demo.destroy();
@@ -122,9 +123,14 @@ final class DemoTest {
         command.addAll(List.of(flags));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("PHAROS_JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("PHAROS_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+
         builder.environment().put("TMPDIR", temp.toString());
-        builder.environment().put("NACOS_SERVERS", "127.0.0.1:1"); // the demo must not heed it
+        // The demo must heed neither the list nor the home of a real node.
+        builder.environment().put("NACOS_SERVERS", "127.0.0.1:1");
+        builder.environment()
+                .put(
+                        "PHAROS_JAVA_OPTS",
+                        "-XX:TieredStopAtLevel=1 -Dnacos.home=" + temp.resolve("real"));
         return builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
     }
 }

@@ -29,10 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ManualTest {
     static final List<String> SHORT =
             List.of(
-                    "docs/README.md",
                     "docs/install.md",
                     "docs/concepts.md",
-                    "docs/console.md",
                     "docs/security.md",
                     "docs/troubleshooting.md",
                     "docs/reference.md");
@@ -43,10 +41,9 @@ final class ManualTest {
     @ParameterizedTest
     @FieldSource("SHORT")
     void followsAPage(String page) throws Exception {
-        if (!blocks(page).isEmpty()) {
-            try (ManualShell shell = shell(page)) {
-                shell.follow(Repository.top().resolve(page));
-            }
+        assertThat(blocks(page)).isNotEmpty();
+        try (ManualShell shell = shell(page)) {
+            shell.follow(Repository.top().resolve(page));
         }
     }
 
