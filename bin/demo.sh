@@ -123,7 +123,7 @@ start_nodes() {
         say "starting the node on $port ..."
         make_node "$port"
         started=$(isolated sh "$SCRATCH/$port/bin/startup.sh") ||
-            die "the demo cannot begin; --port selects other ports than $PORTS"
+            die "the demo cannot begin; if a port is taken, give the demo other ones: --port $((PORT + 10))"
         LOGIN=$(say "$started" | sed -n 's/^administrator: \(user .*, password [^ ]*\).*/\1/p')$LOGIN
     done
 }
@@ -148,12 +148,16 @@ TEXT
 Try this in a second terminal, and watch the console's pages Services and Cluster:
   cd $(typed "$SCRATCH")
   curl -X PUT '$url/v1/ns/instance?serviceName=hello&ip=127.0.0.1&port=8080'
+  curl -X POST '$url/v1/cs/configs?dataId=hello&group=demo&content=world'
   $PORT/bin/pharos status                 # which node leads?
   kill -9 \$(awk '{print \$2+0; exit}' $PORT/data/pharos.lock)    # if it led, another one takes over
   kill -9 \$(awk '{print \$2+0; exit}' $((PORT + 1))/data/pharos.lock)
   $((PORT + 2))/bin/pharos status                 # the last node is a candidate, and says why
-  $PORT/bin/startup.sh                    # a leader in a higher term, and nothing is lost
+  $PORT/bin/startup.sh                    # a leader in a higher term
+  $PORT/bin/pharos config get hello --group demo    # nothing is lost
 
+The instance hello sends no heartbeats, and goes after 30 seconds. Those of orders and payments are the
+nodes' own ports, so they turn unhealthy when you kill one.
 Ctrl-C ends the demo, and deletes that folder.
 TEXT
 }

@@ -28,6 +28,7 @@ def settings() -> ClientConfig:
         .server_address(address)
         .username(os.getenv("NACOS_USERNAME"))
         .password(os.getenv("NACOS_PASSWORD"))
+        .load_cache_at_start(False)  # or the listener hears nothing of instances in the cache
     )
     if address.startswith("https://"):
         # The SDK needs a certificate of its own, also for a server that does not ask for one.

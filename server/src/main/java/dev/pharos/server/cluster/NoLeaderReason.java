@@ -90,12 +90,22 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
                                     .voters()
                                     .contains(membership.observation().self().id())
                             ? ofMember(membership)
-                            : new Explanation(notAdded(membership), untilAdded(membership));
+                            : ofNonVoter(membership);
         };
     }
 
     private static Explanation soon(long holdMillis, Phrase step) {
         return new Explanation(FindingKind.LEADER_EXPECTED.at(PLACE, step), holdMillis);
+    }
+
+    /** A member that starts does not know the voters until it has opened its log. */
+    private static Explanation ofNonVoter(MembershipStatus membership) {
+        boolean isStarting =
+                membership.content().stage() == Stage.MEMBER
+                        && membership.observation().own().voters().isEmpty();
+        return isStarting
+                ? soon(untilAdded(membership), new Phrase("this node is starting", "本节点正在启动"))
+                : new Explanation(notAdded(membership), untilAdded(membership));
     }
 
     private static Finding notAdded(MembershipStatus membership) {

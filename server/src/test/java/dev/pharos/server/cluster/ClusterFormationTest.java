@@ -151,6 +151,20 @@ final class ClusterFormationTest {
     }
 
     @Test
+    void doesNotTellAMemberThatStartsToWaitForBeingAdded() {
+        ClusterStateFile.Content content =
+                ClusterStateFile.Content.BLANK.in(ClusterStateFile.Stage.MEMBER, "c1");
+        ClusterObservation starting =
+                clusterObservation("b", filled(), other("a", member(RaftRole.CANDIDATE)));
+
+        NoLeaderReason reason =
+                NoLeaderReason.determine(
+                        status(starting, new ClusterFormation.Join("c1"), content));
+
+        assertThat(reason.fault().message()).startsWith(SEEN + "this node is starting");
+    }
+
+    @Test
     void namesALeaderThatOnlyThisNodeCannotReach() {
         List<NodeId> voters = List.of(new NodeId("a"), new NodeId("b"), new NodeId("c"));
         SeedStatus follower = other("a", following("c", voters));

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,6 +27,20 @@ final class DemoTest {
     private static final Pattern LOGIN = Pattern.compile("login +user nacos, password (\\S+)");
     private static final Pattern TO_TRY =
             Pattern.compile("second terminal.*?:\\n  cd (\\S+)\\n(.*?)\\n\\n", Pattern.DOTALL);
+
+    /** What a command must print, by words in its line. */
+    private static final Map<String, String> ANSWERS =
+            Map.of(
+                    "ns/instance",
+                    "ok",
+                    "cs/configs",
+                    "true",
+                    "which node leads",
+                    "LEADER",
+                    "a candidate",
+                    "CANDIDATE",
+                    "nothing is lost",
+                    "world");
 
     @TempDir private Path temp;
 
@@ -104,9 +119,13 @@ final class DemoTest {
         for (String command : commands) {
             Callable<ProcessResult> typed =
                     () -> UnpackedDistribution.run(scratch, Map.of(), "sh", "-c", command);
-            if (command.contains(" status ")) { // roles take a moment to settle
-                String role = command.contains("candidate") ? "CANDIDATE" : "LEADER";
-                await().until(typed, result -> result.text().contains(role));
+            Optional<String> expected =
+                    ANSWERS.keySet().stream()
+                            .filter(command::contains)
+                            .findFirst()
+                            .map(ANSWERS::get);
+            if (expected.isPresent()) { // elections take a moment
+                await().until(typed, result -> result.text().contains(expected.get()));
             } else {
                 ProcessResult result = typed.call();
                 assertThat(result.status()).as(command + "\n" + result.text()).isZero();
