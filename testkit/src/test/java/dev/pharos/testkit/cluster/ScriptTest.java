@@ -261,7 +261,8 @@ final class ScriptTest {
         assertThat(ended.code()).isEqualTo(1);
         assertThat(ended.said())
                 .matches(
-                        "pharos: no JDK 999 .* install one with: (sudo )?(apt-get|dnf|apk|brew|mkdir) .*25.*");
+                        "pharos: no JDK 999 .* install one with:"
+                                + " (sudo )?(apt-get|dnf|apk|brew|mkdir) .*25.*");
     }
 
     @Test
