@@ -9,5 +9,8 @@ rule_files:
 scrape_configs:
   - job_name: pharos
     metrics_path: /nacos/actuator/prometheus
+    # For nodes with TLS:
+    # scheme: https
+    # tls_config: { ca_file: /etc/pharos/ca.pem }
     static_configs:
       - targets: [127.0.0.1:8850, 127.0.0.1:8851, 127.0.0.1:8852]

@@ -18,6 +18,7 @@ clusterDomain: cluster.local
 
 # Any keys of docs/settings.md, such as nacos.core.auth.enabled: true. They go into a ConfigMap, so
 # give secret ones as variables from a Secret. A change restarts the nodes one after the other.
+# With --set, escape the dots: --set 'settings.nacos\.core\.auth\.enabled=true'
 settings: {}
 # Further variables, as in a pod, such as JVM_XMX.
 env: []
@@ -83,3 +84,5 @@ volumeMounts: []
 podMonitor:
   enabled: false
   labels: {}
+  # With probeScheme HTTPS: as in a PodMonitor, such as ca and serverName.
+  tlsConfig: {}

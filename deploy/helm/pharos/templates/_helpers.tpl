@@ -40,3 +40,25 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- end }}
 {{- end }}
 {{- end }}
+
+{{/* Values that the schema allows, but that would be ignored or keep pods from becoming ready. */}}
+{{- define "pharos.refuseContradictions" -}}
+{{- if and .Values.mysql.existingSecret (not .Values.mysql.host) }}
+{{- fail "mysql.host is missing: without it, the configurations would be on the volumes" }}
+{{- end }}
+{{- range $key, $value := dict "server.port" "port" "server.servlet.contextPath" "contextPath" }}
+{{- if hasKey $.Values.settings $key }}
+{{- fail (printf "settings: %s would be ignored (expected: the value %s)" $key $value) }}
+{{- end }}
+{{- end }}
+{{- $is := dict }}
+{{- range $key, $value := .Values.settings }}
+{{- $_ := set $is (printf "%s=%v" $key $value | lower) true }}
+{{- end }}
+{{- if hasKey $is "server.ssl.client-auth=need" }}
+{{- fail "settings: server.ssl.client-auth=need would refuse the probes, which have no certificate" }}
+{{- end }}
+{{- if and (hasKey $is "server.ssl.enabled=true") (hasKey $is "nacos.remote.server.rpc.tls.compatibility=false") (eq .Values.probeScheme "HTTP") }}
+{{- fail "these settings refuse plain HTTP (expected: probeScheme: HTTPS)" }}
+{{- end }}
+{{- end }}

@@ -15,6 +15,11 @@ spec:
   podMetricsEndpoints:
     - port: http
       path: {{ include "pharos.contextPath" . }}/actuator/prometheus
+      scheme: {{ lower .Values.probeScheme }}
+      {{- with .Values.podMonitor.tlsConfig }}
+      tlsConfig:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
       relabelings:
         # The name of a pod stays when its address changes.
         - sourceLabels: [__meta_kubernetes_pod_name]

@@ -1,4 +1,5 @@
 {{- include "pharos.refuseLossOfMajority" . }}
+{{- include "pharos.refuseContradictions" . }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

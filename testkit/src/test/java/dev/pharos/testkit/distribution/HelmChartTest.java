@@ -20,8 +20,8 @@ final class HelmChartTest {
                 "lint",
                 "--strict",
                 RenderedChart.FOLDER,
-                "--set=image.repository=own/pharos,image.pullSecrets={pull}",
-                "--set=podMonitor.enabled=true",
+                "--set=image.repository=own:5000/pharos,image.pullSecrets={pull}",
+                "--set=podMonitor.enabled=true,podMonitor.tlsConfig.serverName=pharos",
                 "--set=mysql.host=db,mysql.existingSecret=db,storage.className=fast",
                 "--set=antiAffinity=preferred,nodeSelector.disk=ssd,tolerations[0].operator=Exists",
                 "--set=env[0].name=JVM_XMX,env[0].value=1g,priorityClassName=high",
@@ -91,7 +91,18 @@ final class HelmChartTest {
         "image.repository=, no image is published",
         "replicas=2, replicas",
         "replicaCount=5, replicaCount",
-        "mysql.host=db, mysql.existingSecret is missing"
+        "mysql.host=db, mysql.existingSecret is missing",
+        "mysql.existingSecret=db, mysql.host is missing",
+        "mysql.host=db:3307, /mysql/host",
+        "image.repository=own/pharos:1, /image/repository",
+        "storage.size=50GB, /storage/size",
+        "resources.limit.memory=8Gi, limit",
+        "env[0].JVM_XMX=2g, /env/0",
+        "settings.server\\.port=9000, the value port",
+        "settings.server\\.ssl\\.client-auth=need, refuse the probes",
+        "'settings.server\\.ssl\\.enabled=true,"
+                + "settings.nacos\\.remote\\.server\\.rpc\\.tls\\.compatibility=false',"
+                + " probeScheme"
     })
     void refuses(String value, String message) throws Exception {
         ProcessResult result = RenderedChart.template(value);
