@@ -78,6 +78,7 @@ final class BackupCli implements Callable<Integer> {
         }
         Path part = file.resolveSibling(file.getFileName() + ".part");
         Files.deleteIfExists(part);
+        Files.createFile(part, FileUtils.ownerOnly(folder)); // it has the key that signs tokens
         try {
             OptionalLong left = write(part);
             BackupSummary backupSummary = BackupSummary.of(part);

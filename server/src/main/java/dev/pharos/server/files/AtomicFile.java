@@ -10,7 +10,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /** Writes small files atomically: readers see the old or the new content, never a part. */
@@ -36,16 +35,6 @@ public final class AtomicFile {
 
     /** Does the same for a secret: only the user of this process can read the file. */
     public static void writeSecret(Path folder, String name, String secret) throws IOException {
-        boolean isPosix = folder.getFileSystem().supportedFileAttributeViews().contains("posix");
-        if (isPosix) {
-            write(
-                    folder,
-                    name,
-                    secret,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-------")));
-        } else {
-            write(folder, name, secret);
-        }
+        write(folder, name, secret, FileUtils.ownerOnly(folder));
     }
 }

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,6 +29,19 @@ public final class FileUtils {
                 FileChannel.open(fileOrFolder, Platform.IS_WINDOWS ? WRITE : READ)) {
             channel.force(true);
         }
+    }
+
+    /**
+     * Returns the attributes of a new file in this folder that only its owner can read; none on
+     * Windows.
+     */
+    public static FileAttribute<?>[] ownerOnly(Path folder) {
+        return folder.getFileSystem().supportedFileAttributeViews().contains("posix")
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rw-------"))
+                }
+                : new FileAttribute<?>[0];
     }
 
     /** Deletes a file, or a folder with its contents, if it exists. */

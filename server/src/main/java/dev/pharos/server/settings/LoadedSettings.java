@@ -133,6 +133,12 @@ public record LoadedSettings(
                 .map(LoadedSettings::unknownVariable)
                 .forEach(notes::add);
         ignored.removeIf(name -> name.startsWith(OWN_PREFIX));
+        for (String name : ignored) {
+            settingNames
+                    .intendedProtection(name)
+                    .ifPresent(
+                            key -> notes.add(name + " has no effect (did you mean " + key + "?)"));
+        }
         List<GivenSetting> givenSettings = new ArrayList<>();
         Settings settings = values(set, placeholders, givenSettings);
         StoreChoice store =

@@ -62,6 +62,18 @@ final class SettingNames {
 
     private static final int DISTANCE_MAX = 6;
 
+    /**
+     * Settings without which a node runs open, so that a slip in their names shows nowhere else.
+     */
+    private static final List<SettingKey<?>> PROTECTIONS =
+            List.of(
+                    SettingKeys.AUTH_CLIENTS,
+                    SettingKeys.GRPC_TLS,
+                    SettingKeys.HTTP_TLS,
+                    SettingKeys.PEER_TLS);
+
+    private static final int SLIP_MAX = 3;
+
     private final Map<String, SettingKey<?>> dotted = new HashMap<>();
     private final Map<String, SettingKey<?>> bare = new HashMap<>();
 
@@ -98,6 +110,20 @@ final class SettingNames {
             return Optional.empty();
         }
         return nearest(written, SettingNames::plain).or(() -> endingIn(written));
+    }
+
+    /**
+     * Returns the switch of logins or TLS that an unknown name misspells, or whose variable it is.
+     */
+    Optional<String> intendedProtection(String written) {
+        Optional<SettingKey<?>> asVariable = find(written, SettingSource.Kind.ENVIRONMENT);
+        return PROTECTIONS.stream()
+                .filter(
+                        key ->
+                                asVariable.equals(Optional.of(key))
+                                        || distance(plain(written), plain(key.name())) <= SLIP_MAX)
+                .map(SettingKey::name)
+                .findFirst();
     }
 
     /** Returns the environment variable of the declared name that is most similar. */

@@ -419,6 +419,29 @@ final class LoadedSettingsTest {
                         "my.own has no effect");
     }
 
+    @Test
+    void namesAMisspeltSwitchOfLoginsOrTls() throws SettingException {
+        Map<String, String> slips =
+                Map.of(
+                        "nacos.core.auth.enable",
+                        "nacos.core.auth.enabled",
+                        "NACOS_AUTH_ENABLE",
+                        "nacos.core.auth.enabled",
+                        "server.ssl.enable",
+                        "server.ssl.enabled",
+                        "nacos.remote.server.rpc.tls.enable",
+                        "nacos.remote.server.rpc.tls.enableTls");
+        for (Map.Entry<String, String> slip : slips.entrySet()) {
+            assertThat(read(file(Map.of(slip.getKey(), "true"))).notes())
+                    .containsExactly(
+                            slip.getKey()
+                                    + " has no effect (did you mean "
+                                    + slip.getValue()
+                                    + "?)");
+        }
+        assertThat(read(file(Map.of("nacos.core.auth.caching.enabled", "true"))).notes()).isEmpty();
+    }
+
     private static <T> T of(SettingKey<T> key, String value) throws SettingException {
         return read(file(Map.of(key.name(), value))).settings().of(key);
     }

@@ -1,15 +1,23 @@
 package dev.pharos.testkit.migration;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.pharos.testkit.cluster.CliProcess;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.FreePorts;
 import dev.pharos.testkit.cluster.NodeProcess;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -279,5 +287,62 @@ final class ImportTest {
                                 "namespaceId",
                                 "b3-imp"))
                 .contains("127.31.0.3");
+    }
+
+    @Test
+    void compareFindsWhatAServerHasStoredButDoesNotServeYet() throws Exception {
+        try (NodeProcess node = NodeProcess.start(folder.resolve("shared"));
+                Curl curl = new Curl(node.address())) {
+            for (String dataId : List.of("stale", "current")) {
+                curl.ask("POST", CONFIGS, "dataId", dataId, "group", "G", "content", "新\r\n");
+            }
+            HttpServer nacos = withStaleCache(node);
+            try {
+                CliProcess.Result compared =
+                        CliProcess.types(
+                                "migrate",
+                                "compare",
+                                "--nacos",
+                                "127.0.0.1:" + nacos.getAddress().getPort(),
+                                "--server",
+                                node.address());
+
+                assertThat(compared.status()).as(compared.text()).isEqualTo(1);
+                assertThat(compared.text())
+                        .containsPattern("G/stale +served content differs")
+                        .doesNotContain("G/current");
+            } finally {
+                nacos.stop(0);
+            }
+        }
+    }
+
+    /** Stands in for a Nacos on the tables of a node, whose cache has an older "stale". */
+    private static HttpServer withStaleCache(NodeProcess node) throws IOException {
+        HttpServer server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext(
+                "/",
+                exchange -> {
+                    String target = exchange.getRequestURI().toString();
+                    HttpURLConnection passed =
+                            (HttpURLConnection)
+                                    URI.create("http://" + node.address() + target)
+                                            .toURL()
+                                            .openConnection();
+                    int status = passed.getResponseCode();
+                    boolean isStale =
+                            target.contains("dataId=stale") && !target.matches(".*(show|beta)=.*");
+                    try (InputStream answer =
+                            status == 200 ? passed.getInputStream() : passed.getErrorStream()) {
+                        exchange.sendResponseHeaders(status, 0);
+                        exchange.getResponseBody()
+                                .write(isStale ? "old".getBytes(UTF_8) : answer.readAllBytes());
+                    } finally {
+                        exchange.close();
+                    }
+                });
+        server.start();
+        return server;
     }
 }

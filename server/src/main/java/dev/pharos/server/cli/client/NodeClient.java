@@ -9,6 +9,7 @@ import dev.pharos.server.api.response.ResultCode;
 import dev.pharos.server.tls.ClientTls;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.NoRouteToHostException;
@@ -261,8 +262,9 @@ public final class NodeClient {
         Response refusal;
         try {
             if (connection.getResponseCode() == HttpURLConnection.HTTP_OK) {
-                try (InputStream body = connection.getInputStream()) {
-                    Files.copy(body, to);
+                try (InputStream body = connection.getInputStream();
+                        OutputStream out = Files.newOutputStream(to)) {
+                    body.transferTo(out);
                 }
                 return;
             }

@@ -59,6 +59,13 @@ public final class Comparison {
         }
         Optional<GrayCopy> otherGray = gray(there, key);
         Optional<GrayCopy> ownGray = gray(here, key);
+        // With a gray release, this machine may be one of its readers.
+        if (otherGray.isEmpty() && text(other).equals(text(own))) {
+            String stored = computedMd5(own);
+            there.servedMd5(key)
+                    .filter(served -> !served.equals(stored))
+                    .ifPresent(served -> add(key, Part.SERVED, served, stored));
+        }
         boolean isSame =
                 otherGray
                         .map(one -> ownGray.filter(one::isSame).isPresent())

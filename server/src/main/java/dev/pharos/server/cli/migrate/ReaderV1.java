@@ -81,6 +81,18 @@ final class ReaderV1 implements ServerReader {
         return find(parameters(key, "show", "all")).map(ConfigCopy::of);
     }
 
+    @Override
+    public Optional<String> servedMd5(ConfigKey key) throws IOException {
+        NodeClient.Response response = node.find(CONFIGS, parameters(key));
+        if (isAbsent(response)) {
+            return Optional.of("");
+        }
+        if (!response.isSuccess()) {
+            throw node.refused(response);
+        }
+        return Optional.of(ConfigContent.of(response.body(), "", "").md5());
+    }
+
     private Optional<JsonObject> find(Map<String, String> parameters) throws IOException {
         NodeClient.Response response = node.find(CONFIGS, parameters);
         boolean isAbsent =

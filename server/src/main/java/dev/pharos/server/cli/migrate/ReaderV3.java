@@ -73,6 +73,11 @@ final class ReaderV3 implements ServerReader {
     }
 
     @Override
+    public Optional<String> servedMd5(ConfigKey key) {
+        return Optional.empty();
+    }
+
+    @Override
     public List<GrayCopy> grays(ConfigKey key) throws IOException {
         return find(CONFIG + "/beta", key)
                 .map(

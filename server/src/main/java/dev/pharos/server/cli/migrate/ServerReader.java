@@ -58,6 +58,14 @@ public sealed interface ServerReader permits ReaderV1, ReaderV3 {
 
     Optional<ConfigCopy> config(ConfigKey key) throws IOException;
 
+    /**
+     * Returns the md5 of what clients get, or an empty text if they get nothing. A Nacos serves
+     * from a cache, which may lag behind its tables.
+     *
+     * @return absent if this API cannot tell
+     */
+    Optional<String> servedMd5(ConfigKey key) throws IOException;
+
     /** Returns the gray releases that the server shows; Nacos shows only those by address. */
     List<GrayCopy> grays(ConfigKey key) throws IOException;
 
