@@ -51,6 +51,7 @@ final class ReleaseTest {
 
         shell(clone, pharos + "package");
         String version = shell(clone, pharos + "--version");
+        shell(temp, "rm -r path"); // or JUnit warns of each link that it deletes
         String name = version.replace("Pharos ", "pharos-server-");
         Path made = clone.resolve("target");
         List<String> archives =
