@@ -21,7 +21,7 @@ enum Example {
     private final String folder;
     private final String service;
 
-    /** What a README tells its reader. */
+    /** A step of a README: a command, or the output that it promises. */
     sealed interface Step {
         /** A command to type. */
         record Command(String line) implements Step {}

@@ -28,7 +28,7 @@ final class DemoTest {
     private static final Pattern TO_TRY =
             Pattern.compile("second terminal.*?:\\n  cd (\\S+)\\n(.*?)\\n\\n", Pattern.DOTALL);
 
-    /** What a command must print, by words in its line. */
+    /** The expected output of a command, by words in its line. */
     private static final Map<String, String> ANSWERS =
             Map.of(
                     "ns/instance",

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the Helm chart asks of Kubernetes, as far as plain processes cannot show it. */
+/** Checks the rendered resources of the Helm chart, which plain processes cannot show. */
 final class HelmChartTest {
     @Test
     void passesTheLinterWithAllItsParts() throws Exception {

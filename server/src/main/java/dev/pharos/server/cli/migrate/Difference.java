@@ -17,7 +17,7 @@ public record Difference(ConfigKey key, Part part, String there, String here)
         /** The stored md5 of equal contents, by which clients find changes. */
         MD5("md5"),
         GRAY("gray release"),
-        /** What clients get, although the stored contents are equal. */
+        /** The content that clients get, although the stored contents are equal. */
         SERVED("served content");
 
         private final String label;
