@@ -12,6 +12,7 @@ import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.NoLeaderReason;
@@ -108,8 +109,20 @@ final class HistoryCatchUpTest {
 
         void publish(int from, int to) throws Exception {
             for (int i = from; i < to; i++) {
-                answer(log.append(publication(i)));
+                publish(publication(i));
             }
+        }
+
+        /** A node that has caught up refuses commands until its next sample shows that. */
+        private void publish(ConfigCommand command) {
+            await().atMost(Duration.ofMinutes(3))
+                    .pollDelay(Duration.ZERO)
+                    .pollInSameThread()
+                    .ignoreExceptionsMatching(
+                            failure ->
+                                    failure.getCause() instanceof FaultException refused
+                                            && refused.fault() instanceof Fault.Unavailable)
+                    .untilAsserted(() -> answer(log.append(command)));
         }
 
         /** Returns number and content of all history rows. */
