@@ -33,6 +33,7 @@ final class HistoryBodyFile {
     private static final String TEMPORARY = ".new";
     private static final int INDEX_MAGIC = 0x50484249; // PHBI
     private static final int INDEX_END_BYTES = 2 * Integer.BYTES;
+    private static final int RUN_BYTES = 128 << 10;
     private static final int OFFSETS_FIRST = 64;
 
     private final Disk disk;
@@ -256,18 +257,32 @@ final class HistoryBodyFile {
                 Disk.OpenFile openFile = disk.open(unborn)) {
             openFile.write(HistoryFileHeader.of(first), 0);
             int count = count(old);
+            long indexAt = old.size() - INDEX_END_BYTES - (long) Integer.BYTES * count;
+            IntBuffer oldOffsets = read(old, indexAt, Integer.BYTES * count).asIntBuffer();
             IntBuffer offsets = IntBuffer.allocate(count);
-            for (int i = live.nextSetBit(0); i >= 0 && i < count; i = live.nextSetBit(i + 1)) {
-                long from = offset(first + i, old);
-                if (from == 0) {
-                    continue;
+            int place = live.nextSetBit(0);
+            while (place >= 0 && place < count) {
+                int last = lastOfRun(oldOffsets, place);
+                long from = oldOffsets.get(place);
+                if (from != 0) {
+                    long lastAt = oldOffsets.get(last);
+                    int lastLength =
+                            HistoryBodyRecord.length(
+                                    read(old, lastAt, HistoryBodyRecord.FRAME_BYTES));
+                    ByteBuffer run =
+                            read(
+                                    old,
+                                    from,
+                                    (int) (lastAt - from)
+                                            + HistoryBodyRecord.FRAME_BYTES
+                                            + lastLength);
+                    openFile.write(run, at);
+                    for (int i = place; i <= last; i++) {
+                        offsets.put(i, Math.toIntExact(at + oldOffsets.get(i) - from));
+                    }
+                    at += run.limit();
                 }
-                int length =
-                        HistoryBodyRecord.length(read(old, from, HistoryBodyRecord.FRAME_BYTES));
-                ByteBuffer record = read(old, from, HistoryBodyRecord.FRAME_BYTES + length);
-                openFile.write(record, at);
-                offsets.put(i, Math.toIntExact(at));
-                at += record.limit();
+                place = live.nextSetBit(last + 1);
             }
             openFile.write(index(offsets, count), at);
         }
@@ -277,6 +292,23 @@ final class HistoryBodyFile {
         smaller.live.or(live);
         smaller.liveBytes = liveBytes;
         return smaller;
+    }
+
+    /**
+     * Returns the last of the wanted records that follow this one closely enough to be copied with
+     * it.
+     */
+    private int lastOfRun(IntBuffer offsets, int place) {
+        int from = offsets.get(place);
+        int last = place;
+        while (from != 0
+                && last + 1 < offsets.limit()
+                && live.get(last + 1)
+                && offsets.get(last + 1) > offsets.get(last)
+                && offsets.get(last + 1) - from < RUN_BYTES) {
+            last++;
+        }
+        return last;
     }
 
     private static ByteBuffer index(IntBuffer offsets, int count) {

@@ -114,6 +114,32 @@ final class HistoryFilesTest {
     }
 
     @Test
+    void keepsEveryWantedRowOfACompactedFile() throws Exception {
+        HistoryFixture historyFixture = new HistoryFixture(HistoryFiles.open(home, 60_000));
+        List<String> wanted = new ArrayList<>();
+        for (int i = 0; i < 600; i++) { // runs of one to four wanted rows between others
+            boolean isWanted = i % 20 < 1 + i / 20 % 4;
+            String dataId = isWanted ? "kept" + i : "busy";
+            historyFixture.apply(HistoryFixture.publish(dataId, TEXT + i));
+            if (isWanted) {
+                wanted.add(String.valueOf(i));
+            }
+        }
+        long full = bytes(home);
+
+        for (int rows = 250; rows > 0; rows -= 10) { // each change compacts one file at most
+            historyFixture.keepNewest(rows);
+        }
+
+        assertThat(bytes(home)).isLessThan(full * 2 / 3);
+        assertThat(wanted)
+                .allSatisfy(
+                        i ->
+                                assertThat(historyFixture.contents("kept" + i))
+                                        .containsExactly(TEXT + i));
+    }
+
+    @Test
     void losesOnlyTheDamagedRow() throws Exception {
         HistoryFiles files = open();
         HistoryFixture historyFixture = filled(files);
