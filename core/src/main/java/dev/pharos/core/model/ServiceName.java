@@ -1,5 +1,7 @@
 package dev.pharos.core.model;
 
+import dev.pharos.core.memory.SharedTexts;
+
 /** Key of a service. */
 public record ServiceName(Namespace namespace, String group, String name)
         implements Comparable<ServiceName> {
@@ -10,6 +12,11 @@ public record ServiceName(Namespace namespace, String group, String name)
      * counts, because only names may contain it.
      */
     public static final String SEPARATOR = "@@";
+
+    public ServiceName {
+        group = SharedTexts.share(group);
+        name = SharedTexts.share(name);
+    }
 
     /**
      * Parses the form that {@link #grouped} returns; {@code word} must contain a {@link

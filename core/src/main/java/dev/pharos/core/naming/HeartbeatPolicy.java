@@ -26,7 +26,7 @@ public record HeartbeatPolicy(long intervalMillis, long timeoutMillis, long remo
 
     /** Returns the intervals that an instance requests in its metadata. */
     public static HeartbeatPolicy of(Map<String, String> metadata) {
-        if (metadata.isEmpty()) {
+        if (!isSetIn(metadata)) {
             return DEFAULT;
         }
         return new HeartbeatPolicy(

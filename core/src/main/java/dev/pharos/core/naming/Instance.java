@@ -3,18 +3,18 @@ package dev.pharos.core.naming;
 import static java.util.stream.Collectors.joining;
 
 import dev.pharos.core.memory.MemorySize;
+import dev.pharos.core.memory.SharedTexts;
 import dev.pharos.core.model.ServiceName;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 
 /**
  * Instance of a service.
  *
  * @param cluster name of the {@link InstanceCluster} inside the service
  * @param weight share of the load, 0 to 10,000
+ * @param metadata in the order of its keys
  * @param id as shown to clients; it must not change while the instance is registered
  */
 public record Instance(
@@ -25,15 +25,14 @@ public record Instance(
         boolean healthy,
         boolean enabled,
         boolean ephemeral,
-        NavigableMap<String, String> metadata,
+        Map<String, String> metadata,
         String id) {
     public static final String DEFAULT_CLUSTER = "DEFAULT";
 
     public Instance {
-        metadata =
-                metadata.isEmpty()
-                        ? Collections.emptyNavigableMap()
-                        : Collections.unmodifiableNavigableMap(new TreeMap<>(metadata));
+        ip = SharedTexts.share(ip);
+        cluster = SharedTexts.share(cluster);
+        metadata = InstanceMetadata.copyOf(metadata);
     }
 
     /** Returns a healthy, enabled, ephemeral instance with the default id. */
@@ -46,7 +45,7 @@ public record Instance(
                 true,
                 true,
                 true,
-                Collections.emptyNavigableMap(),
+                Collections.emptyMap(),
                 defaultId(ip, port, DEFAULT_CLUSTER, service));
     }
 
@@ -71,16 +70,7 @@ public record Instance(
     }
 
     public Instance withMetadata(Map<String, String> metadata) {
-        return new Instance(
-                ip,
-                port,
-                cluster,
-                weight,
-                healthy,
-                enabled,
-                ephemeral,
-                new TreeMap<>(metadata),
-                id);
+        return new Instance(ip, port, cluster, weight, healthy, enabled, ephemeral, metadata, id);
     }
 
     public Instance withId(String id) {

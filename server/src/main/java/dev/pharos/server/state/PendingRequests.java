@@ -1,5 +1,6 @@
 package dev.pharos.server.state;
 
+import dev.pharos.core.memory.SharedValues;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand;
@@ -25,6 +26,9 @@ public final class PendingRequests {
     /** By durable command, or by {@link ClientChange}. */
     private final Map<Object, Request> requests = new ConcurrentHashMap<>();
 
+    /** Events keep their reason, which is the same for all instances of a connection. */
+    private final SharedValues<EventReason> reasons = new SharedValues<>();
+
     private record ClientChange(ServiceName service, ClientId client, boolean registers) {}
 
     /** {@code instances}: the ephemeral ones that it registers. */
@@ -48,8 +52,9 @@ public final class PendingRequests {
         }
         ClientId client = change.get().client();
         EventReason reason =
-                new EventReason.Requested(
-                        caller, client.isEphemeralAddress() ? "" : client.value());
+                reasons.share(
+                        new EventReason.Requested(
+                                caller, client.isEphemeralAddress() ? "" : client.value()));
         List<Instance> instances =
                 command instanceof EphemeralCommand.Register register
                         ? register.instances()

@@ -51,6 +51,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final GrpcConnection connection;
+    private final ClientId id;
     private final InstanceService instances;
     private final RpcDispatcher.Pushes pushes;
     private final ListEncoder encoder;
@@ -85,6 +86,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
             ListEncoder encoder,
             NamedRefusals refusals) {
         this.connection = connection;
+        this.id = ClientId.connection(connection.id());
         this.instances = instances;
         this.pushes = pushes;
         this.encoder = encoder;
@@ -97,7 +99,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     ClientId id() {
-        return ClientId.connection(connection.id());
+        return id;
     }
 
     /** Returns the address that the client reports, which the rules of gray releases use. */

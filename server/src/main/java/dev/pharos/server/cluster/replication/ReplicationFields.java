@@ -1,5 +1,7 @@
 package dev.pharos.server.cluster.replication;
 
+import dev.pharos.core.memory.SharedTexts;
+import dev.pharos.core.memory.SharedValues;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.NamingState.Registrations.Registration;
@@ -21,6 +23,9 @@ final class ReplicationFields {
     private static final int PUT = 1;
     private static final int REMOVAL = 2;
 
+    /** Each entry names three of them, and a cluster has few. */
+    private static final SharedValues<NodeIncarnation> INCARNATIONS = new SharedValues<>();
+
     private ReplicationFields() {}
 
     static void incarnation(ByteWriter out, NodeIncarnation incarnation) {
@@ -29,7 +34,7 @@ final class ReplicationFields {
     }
 
     static NodeIncarnation incarnation(ByteReader in) {
-        return new NodeIncarnation(new NodeId(in.word()), in.int64());
+        return INCARNATIONS.share(new NodeIncarnation(new NodeId(in.word()), in.int64()));
     }
 
     static void writeId(ByteWriter out, WriteId id) {
@@ -76,7 +81,8 @@ final class ReplicationFields {
     }
 
     static RegistrationKey key(ByteReader in) {
-        return new RegistrationKey(NamingFields.name(in), new ClientId(in.text()));
+        return new RegistrationKey(
+                NamingFields.name(in), new ClientId(SharedTexts.share(in.text())));
     }
 
     static void entry(ByteWriter out, ReplicatedEntry entry) {

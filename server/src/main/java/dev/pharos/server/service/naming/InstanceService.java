@@ -179,7 +179,7 @@ public final class InstanceService {
                         instance.address(),
                         setsEnabled ? Optional.of(instance.enabled()) : Optional.empty(),
                         Optional.of(instance.weight()),
-                        Optional.of(instance.metadata())));
+                        Optional.of(new TreeMap<>(instance.metadata()))));
     }
 
     /** Without this check, each heartbeat of such a caller would write to the replicated log. */

@@ -149,7 +149,7 @@ final class ReplacedMemory {
 
     /** Returns the entries that the instance does not have yet. */
     private static Map<String, String> newEntries(
-            NavigableMap<String, String> metadata, NavigableMap<String, String> known) {
+            NavigableMap<String, String> metadata, Map<String, String> known) {
         Map<String, String> news = new TreeMap<>(metadata);
         news.entrySet().removeIf(entry -> entry.getValue().equals(known.get(entry.getKey())));
         return news;
