@@ -13,7 +13,6 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.PushChannel;
 import dev.pharos.server.spi.PushChannel.Subscription;
 import dev.pharos.server.spi.Subscriber;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +60,8 @@ public final class PushDispatcher {
     /** Changed only on the loop; read by any thread, to find out whether anyone is subscribed. */
     private final Map<ServiceName, WatchedService> services = new ConcurrentHashMap<>();
 
-    private final Map<ConfigKey, WatchedConfig> configs = new HashMap<>();
+    /** As {@link #services}. */
+    private final Map<ConfigKey, WatchedConfig> configs = new ConcurrentHashMap<>();
 
     /**
      * Changed only on the loop; read by any thread, to find out whether a client already listens to
@@ -249,6 +249,10 @@ public final class PushDispatcher {
 
     /** Processes the change or removal of a configuration. */
     public void changed(ConfigKey key) {
+        // In this order, as for services; a later listener reads the new view itself.
+        if (waiting.get() == 0 && !configs.containsKey(key)) {
+            return;
+        }
         long sinceNanos = runtime.nanos();
         loop.execute(
                 () -> {
