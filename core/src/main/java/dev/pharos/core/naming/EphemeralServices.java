@@ -60,7 +60,9 @@ public final class EphemeralServices {
     private Predicate<ClientId> ownedClients = _ -> true;
     private long lastOrder;
     private int sweptChanges;
+    private GracePeriod restartGrace = new GracePeriod(ClientRegistration.NEVER, 0);
     private long restoredUntilMillis = Long.MIN_VALUE;
+    private long lastReturnMillis = ClientRegistration.NEVER;
     private long silentUntilMillis = Long.MIN_VALUE;
 
     /** Registrations whose connections ended with a restart or with another node, by address. */
@@ -70,6 +72,12 @@ public final class EphemeralServices {
 
         boolean isEmpty() {
             return all.isEmpty();
+        }
+
+        boolean isAtAny(ServiceName name, List<Instance> instances) {
+            var addresses = all.get(name);
+            return addresses != null
+                    && instances.stream().map(Instance::address).anyMatch(addresses::containsKey);
         }
 
         void add(ServiceName name, ClientId client, List<Instance> instances) {
@@ -186,9 +194,22 @@ public final class EphemeralServices {
         lastOrder = Math.max(lastOrder, order);
     }
 
-    /** Sets the time until which registrations from before the restart are kept. */
-    public void keepRestoredUntil(long endMillis) {
-        restoredUntilMillis = endMillis;
+    /** Begins the time for which registrations from before the restart are kept. */
+    public void keepRestored(GracePeriod grace) {
+        restartGrace = grace;
+        restoredUntilMillis = grace.endMillis(ClientRegistration.NEVER);
+    }
+
+    /** Returns when a client of an ended connection has last registered again, at any node. */
+    public long lastReturnMillis() {
+        return lastReturnMillis;
+    }
+
+    private void noteReturn(long atMillis) {
+        lastReturnMillis = Math.max(lastReturnMillis, atMillis);
+        if (atMillis < restoredUntilMillis) {
+            restoredUntilMillis = restartGrace.endMillis(lastReturnMillis);
+        }
     }
 
     /**
@@ -232,6 +253,9 @@ public final class EphemeralServices {
         find(name, registration.client())
                 .ifPresent(before -> adopted.lastContactMillis = before.lastContactMillis);
         publish(service, registration.client(), adopted);
+        if (!adopted.unconfirmed && orphans.isAtAny(name, adopted.instances)) {
+            noteReturn(atMillis);
+        }
     }
 
     /** Drops a registration that was removed at another node. */
@@ -346,6 +370,12 @@ public final class EphemeralServices {
         }
         ServiceState service = service(register.service());
         register.instances().forEach(one -> service.idleSinceMillis.remove(one.address()));
+        ClientRegistration known = service.ephemeral.get(register.client());
+        if (known != null && isRepeated(service, known, register)) {
+            known.lastHeardMillis = register.atMillis();
+            known.lastContactMillis = register.atMillis();
+            return NamingOutcome.DONE;
+        }
         ClientRegistration registration =
                 new ClientRegistration(
                         register.instances(),
@@ -361,8 +391,25 @@ public final class EphemeralServices {
                         service.name,
                         register.instances().stream().map(Instance::address).toList())) {
             registration.reconnectedMillis = register.atMillis();
+            noteReturn(register.atMillis());
         }
         return NamingOutcome.DONE;
+    }
+
+    /**
+     * Returns whether a connection repeats its registration, and no other client has one at these
+     * addresses; then other nodes need not hear of it. An address with heartbeats always registers
+     * anew, because another node may be removing it.
+     */
+    private boolean isRepeated(ServiceState service, ClientRegistration known, Register register) {
+        return !register.sendsHeartbeats()
+                && !known.sendsHeartbeats
+                && known.owned
+                && !known.unconfirmed
+                && !known.hidden
+                && known.instances.equals(register.instances())
+                && !service.isShared(known)
+                && !orphans.isAtAny(service.name, known.instances);
     }
 
     /**

@@ -146,6 +146,13 @@ public final class InstanceList extends AbstractList<Instance> {
                 .findFirst();
     }
 
+    /** Returns whether a later list has the same instances, by the parts that the two share. */
+    boolean sharesAllWith(InstanceList later) {
+        return ephemeral == later.ephemeral
+                && persistent == later.persistent
+                && published.equals(later.published);
+    }
+
     /** Compares this list with a later one of the same service. */
     public Difference differenceTo(InstanceList later) {
         Map<Instance.Address, Instance> before = new LinkedHashMap<>();

@@ -24,6 +24,11 @@ public record ServiceView(
         return new ServiceView(name, Optional.empty(), List.of());
     }
 
+    /** Returns whether a later view shows the same; may miss that, but is quick for long lists. */
+    public boolean isKnownSame(ServiceView later) {
+        return definition.equals(later.definition) && instances.sharesAllWith(later.instances);
+    }
+
     public ServiceDefinition definitionOrDefault() {
         return definition.orElse(ServiceDefinition.DEFAULT);
     }

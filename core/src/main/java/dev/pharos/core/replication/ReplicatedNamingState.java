@@ -4,6 +4,7 @@ import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
+import dev.pharos.core.naming.GracePeriod;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.naming.NamingState;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -59,7 +61,10 @@ public final class ReplicatedNamingState {
 
     private final NamingState naming;
     private final ObservedRemoveMap map = new ObservedRemoveMap();
-    private final Map<RegistrationKey, Boolean> changed = new LinkedHashMap<>();
+
+    /** Emptied entry by entry: {@code clear} would take as long as the largest batch ever was. */
+    private final SequencedMap<RegistrationKey, Boolean> changed = new LinkedHashMap<>();
+
     private TreeMap<NodeIncarnation, Presence> presences = new TreeMap<>();
 
     /** Registrations that are not yet shown as the liveness of their nodes requires. */
@@ -101,7 +106,7 @@ public final class ReplicatedNamingState {
     public void joinCluster(NodeIncarnation incarnation, long atMillis, long graceMillis) {
         begin(incarnation, 0);
         naming.ephemeral().skipOrders(COUNT_LEAP);
-        naming.ephemeral().keepRestoredUntil(atMillis + graceMillis);
+        naming.ephemeral().keepRestored(new GracePeriod(atMillis, graceMillis));
         updateLiveNodes(LiveNodes.alone(incarnation.node()), atMillis);
     }
 
@@ -156,14 +161,14 @@ public final class ReplicatedNamingState {
 
     private List<Delta> untagged() {
         List<Delta> writes = new ArrayList<>();
-        for (RegistrationKey key : changed.keySet()) {
+        while (!changed.isEmpty()) {
+            RegistrationKey key = changed.pollFirstEntry().getKey();
             writes.add(
                     naming.ephemeral()
                             .findRegistration(key.service(), key.client())
                             .<Delta>map(now -> new Delta.Put(ReplicatedEntry.untagged(key, now)))
                             .orElseGet(() -> Delta.Removal.untagged(key)));
         }
-        changed.clear();
         return writes;
     }
 
@@ -212,7 +217,7 @@ public final class ReplicatedNamingState {
      * command of a client.
      */
     public void restore(EphemeralSnapshot ephemeralSnapshot, long atMillis, long graceMillis) {
-        naming.ephemeral().keepRestoredUntil(atMillis + graceMillis);
+        naming.ephemeral().keepRestored(new GracePeriod(atMillis, graceMillis));
         if (incarnation != null) {
             map.restore(ephemeralSnapshot.state());
             long newest = map.versions().newestBoot(incarnation.node());
@@ -403,8 +408,10 @@ public final class ReplicatedNamingState {
 
     /** Turns the changes that commands made to the naming state into writes. */
     private void writeChanges(long atMillis) {
-        changed.forEach((key, silent) -> writeChanges(key, silent, atMillis));
-        changed.clear();
+        while (!changed.isEmpty()) {
+            Map.Entry<RegistrationKey, Boolean> first = changed.pollFirstEntry();
+            writeChanges(first.getKey(), first.getValue(), atMillis);
+        }
     }
 
     private void writeChanges(RegistrationKey key, boolean silent, long atMillis) {

@@ -46,6 +46,45 @@ final class ReplicatedNamingStateTest {
     }
 
     @Test
+    void writesNothingWhenAConnectionRepeatsItsRegistration() {
+        a.register(ONE, "x").sendWritesTo(b);
+
+        assertThat(a.register(ONE, "x").replicatedNamingState.drain()).isEmpty();
+        assertThat(a.register(ONE, "y").replicatedNamingState.drain()).hasSize(1);
+    }
+
+    @Test
+    void letsARepeatedRegistrationWinOverAnotherClientAtItsAddress() {
+        connectBoth();
+        a.register(ONE, "x").sendWritesTo(b);
+        Instance heavy = Instance.at(ORDERS, "x", 80).withWeight(2);
+        b.replicatedNamingState.apply(new Register(ORDERS, TWO, List.of(heavy), false, 0));
+        b.sendWritesTo(a);
+
+        a.register(ONE, "x").sendWritesTo(b);
+
+        assertThat(b.instances())
+                .isEqualTo(a.instances())
+                .containsExactly(Instance.at(ORDERS, "x", 80));
+    }
+
+    @Test
+    void notesClientsThatReturnAtAnotherNode() {
+        SingleReplica c = new SingleReplica(new NodeId("c"), 1);
+        c.register(ONE, "x");
+        connectBoth();
+        a.merge(c, 0);
+        b.merge(c, 0);
+
+        b.replicatedNamingState.applyInOrder(
+                a.register(ClientId.connection("new"), "y").replicatedNamingState.drain(), 5);
+        assertThat(b.state.ephemeral().lastReturnMillis()).isNegative();
+        b.replicatedNamingState.applyInOrder(a.register(TWO, "x").replicatedNamingState.drain(), 7);
+
+        assertThat(b.state.ephemeral().lastReturnMillis()).isEqualTo(7);
+    }
+
+    @Test
     void keepsAClientThatHasRegisteredAgain() {
         ClientId client = address("y");
         Deregister goes = new Deregister(ORDERS, client, 0);

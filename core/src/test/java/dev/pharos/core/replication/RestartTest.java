@@ -16,6 +16,7 @@ import dev.pharos.core.naming.NamingState;
 import dev.pharos.core.naming.ServiceView;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +45,43 @@ final class RestartTest {
         assertThat(ips()).containsExactly("a");
         after.apply(new Sweep(START + GRACE));
         assertThat(ips()).isEmpty();
+    }
+
+    @Test
+    void waitsLongerWhileClientsKeepReturning() {
+        restart(published(OLD, "a", "b", "c"));
+
+        after.apply(published(START + GRACE - 1_000, NEW, "a"));
+        after.apply(published(START + GRACE + 8_000, ClientId.connection("late"), "b"));
+        after.apply(new Sweep(START + GRACE + 17_999));
+        assertThat(ips()).containsExactly("a", "b", "c");
+
+        after.apply(new Sweep(START + GRACE + 18_000));
+        assertThat(ips()).containsExactly("a", "b");
+    }
+
+    @Test
+    void waitsNoLongerForClientsThatAreNew() {
+        restart(published(OLD, "a"));
+
+        after.apply(published(START + GRACE - 1, NEW, "b"));
+        after.apply(new Sweep(START + GRACE));
+
+        assertThat(ips()).containsExactly("b");
+    }
+
+    @Test
+    void waitsTenGracePeriodsAtMost() {
+        String[] all = IntStream.range(0, 100).mapToObj(i -> "ip" + i).toArray(String[]::new);
+        restart(published(OLD, all));
+        for (int i = 0; i < 60; i++) {
+            after.apply(published(START + i * 5_000L, ClientId.connection("c" + i), all[i]));
+        }
+
+        after.apply(new Sweep(START + 10 * GRACE - 1));
+        assertThat(ips()).hasSize(100);
+        after.apply(new Sweep(START + 10 * GRACE));
+        assertThat(ips()).hasSize(60);
     }
 
     @Test

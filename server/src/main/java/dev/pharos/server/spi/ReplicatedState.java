@@ -83,4 +83,10 @@ public interface ReplicatedState {
 
     /** Calls {@code listener} with all writes of this node from now on, in order. */
     void onWrites(Consumer<List<Delta>> listener);
+
+    /**
+     * Returns when a client of an ended connection has last registered again, at any node. Unit:
+     * milliseconds of the monotonic clock.
+     */
+    long lastReturnMillis();
 }

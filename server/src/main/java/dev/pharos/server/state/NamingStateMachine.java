@@ -7,6 +7,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
+import dev.pharos.core.naming.GracePeriod;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceOverride;
 import dev.pharos.core.naming.NamingOutcome;
@@ -45,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -81,6 +83,7 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
     private final ServiceViews views = new ServiceViews(this::refMillis);
     private final UnhealthySince unhealthySince = new UnhealthySince();
     private volatile long bytes;
+    private volatile long lastReturnMillis;
     private volatile NamingSettings namingSettings = NamingSettings.INITIAL;
 
     /** Offset of the time that the nodes share for lists from the monotonic clock of this node. */
@@ -97,7 +100,7 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
     private Optional<LiveNodes> lastLiveNodes = Optional.empty();
 
     /** New views of the services that the current batch has changed; empty for a removed one. */
-    private final Map<ServiceName, Optional<ServiceView>> changed = new LinkedHashMap<>();
+    private final SequencedMap<ServiceName, Optional<ServiceView>> changed = new LinkedHashMap<>();
 
     private final SingleWriterQueue queue;
 
@@ -108,6 +111,7 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
         this.state =
                 new NamingState(
                         settings.emptyServiceExpiry().toMillis(), settings.removesExpired());
+        this.lastReturnMillis = state.ephemeral().lastReturnMillis();
         this.replicatedNamingState = new ReplicatedNamingState(state);
         this.dispatcher = dispatcher;
         this.recorder =
@@ -153,7 +157,7 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
     /** Restarts the heartbeat timeouts of all clients. */
     private void restartTimeouts(long nowMillis) {
         state.ephemeral().restartTimeouts(nowMillis);
-        state.ephemeral().keepRestoredUntil(nowMillis + settings.grace().toMillis());
+        state.ephemeral().keepRestored(new GracePeriod(nowMillis, settings.grace().toMillis()));
     }
 
     /** Turns notifications and log lines about changes on or off; initially on. */
@@ -383,6 +387,11 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
     @Override
     public long refMillis() {
         return runtime.steadyMillis() + refOffsetMillis.get();
+    }
+
+    @Override
+    public long lastReturnMillis() {
+        return lastReturnMillis;
     }
 
     @Override
@@ -629,6 +638,7 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
 
     private void publish() {
         bytes = state.bytes();
+        lastReturnMillis = state.ephemeral().lastReturnMillis();
         namingSettings = state.settings();
         dispatcher.setPushing(namingSettings.isOn(NamingSetting.PUSH));
         collectChanges(PAST);
@@ -636,10 +646,17 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
         if (!changed.isEmpty()) {
             changeListener.accept(written); // called first, because saving the writes takes longest
         }
-        for (var change : changed.entrySet()) {
+        // Entry by entry: clear() would take as long as the largest batch ever was.
+        while (!changed.isEmpty()) {
+            var change = changed.pollFirstEntry();
             ServiceName name = change.getKey();
             Optional<EncodedValue<ServiceView>> view = change.getValue().map(EncodedValue::new);
             Optional<ServiceView> before = find(name).map(EncodedValue::value);
+            if (before.isPresent()
+                    && change.getValue().filter(before.get()::isKnownSame).isPresent()) {
+                continue; // as when a client returns with a new connection: subscribers need no
+                // push
+            }
             views.set(name, view);
             if (announcing) {
                 EncodedValue<ServiceView> now =
@@ -652,7 +669,7 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
                 }
             }
         }
-        changed.clear();
+
         if (!written.isEmpty()) {
             writeListener.accept(written);
         }

@@ -61,6 +61,25 @@ final class NamingStateMachineTest {
         assertThat(stateMachine.find(ORDERS).orElseThrow()).isNotSameAs(before);
     }
 
+    /** Each new view is a push to every subscriber. */
+    @Test
+    void reusesAViewWhenAClientReturnsOnANewConnection() {
+        register(ORDERS, "10.0.0.1");
+        List<Instance> moving = List.of(Instance.at(ORDERS, "10.0.0.2", 80));
+        ClientId old = ClientId.connection("old");
+        var _ = stateMachine.submit(new EphemeralCommand.Register(ORDERS, old, moving, false, 0));
+        var before = stateMachine.find(ORDERS).orElseThrow();
+
+        var _ =
+                stateMachine.submit(
+                        new EphemeralCommand.Register(
+                                ORDERS, ClientId.connection("new"), moving, false, 0));
+        var _ = stateMachine.submit(new EphemeralCommand.Disconnect(old, 0));
+
+        assertThat(stateMachine.find(ORDERS).orElseThrow()).isSameAs(before);
+        assertThat(instances(ORDERS)).hasSize(2);
+    }
+
     @Test
     void removesInstancesWithoutHeartbeats() {
         stateMachine.start();

@@ -254,6 +254,7 @@ public final class EphemeralReplication implements AutoCloseable {
 
     /** Passes the liveness of the nodes on if it has changed. */
     private void updateLiveNodes() {
+        peers.all().forEach(peer -> peer.noteReturn(state().lastReturnMillis()));
         LiveNodes now = peers.liveNodes(dependencies.view().now());
         broadcaster.to(peers.ids());
         if (now.equals(liveNodes) && !isLivenessPending) {

@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.replication;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.naming.GracePeriod;
 import dev.pharos.core.replication.Digest;
 import dev.pharos.core.replication.LiveNodes.Presence;
 import dev.pharos.core.replication.NodeIncarnation;
@@ -26,6 +27,9 @@ final class ReplicationPeer {
 
     /** Time when it was last present as a member. */
     long memberMillis = Long.MIN_VALUE / 2;
+
+    /** Time when a client has last returned while the clients of this node were visible. */
+    private long lastReturnMillis = Long.MIN_VALUE / 2;
 
     private boolean isConnected;
     private long boot;
@@ -82,6 +86,15 @@ final class ReplicationPeer {
         return presence.isShown();
     }
 
+    /**
+     * Notes that a client has returned: more may follow. Hidden ones are not shown again for that.
+     */
+    void noteReturn(long atMillis) {
+        if (isShown()) {
+            lastReturnMillis = atMillis;
+        }
+    }
+
     /** Returns the latest known run of the node. */
     NodeIncarnation incarnation() {
         return new NodeIncarnation(id, boot);
@@ -131,7 +144,9 @@ final class ReplicationPeer {
         } else if (missing > settings.lostAfter().toMillis()) {
             presence = Presence.LOST;
         } else {
-            presence = missing > settings.grace().toMillis() ? Presence.HIDDEN : Presence.AWAY;
+            GracePeriod grace = new GracePeriod(nowMillis - missing, settings.grace().toMillis());
+            presence =
+                    nowMillis > grace.endMillis(lastReturnMillis) ? Presence.HIDDEN : Presence.AWAY;
         }
         return presence;
     }

@@ -87,6 +87,27 @@ final class EphemeralReplicationTest {
         assertThat(presence(C)).isEqualTo(Presence.LOST);
     }
 
+    @Test
+    void keepsClientsOfAFailedNodeVisibleWhileOthersReturn() {
+        start();
+        link.reached.addAll(Set.of(B, C));
+        runtime.pass(Duration.ofMinutes(1));
+
+        link.reached.remove(C);
+        for (int i = 0; i < 12; i++) {
+            runtime.pass(Duration.ofSeconds(5));
+            half.lastReturnMillis = runtime.steadyMillis();
+        }
+        runtime.pass(Duration.ofSeconds(9));
+        assertThat(presence(C)).isEqualTo(Presence.AWAY);
+        runtime.pass(Duration.ofSeconds(2));
+        assertThat(presence(C)).isEqualTo(Presence.HIDDEN);
+
+        half.lastReturnMillis = runtime.steadyMillis();
+        runtime.pass(Duration.ofSeconds(2));
+        assertThat(presence(C)).as("after one more has returned").isEqualTo(Presence.HIDDEN);
+    }
+
     /** The connection between two nodes may be broken while a third one reaches both. */
     @Test
     void keepsNodesVisibleThatAPeerStillReaches() {
@@ -252,6 +273,12 @@ final class EphemeralReplicationTest {
         final List<Set<NodeId>> settled = new ArrayList<>();
         boolean busy;
         int merged;
+        long lastReturnMillis = Long.MIN_VALUE / 2;
+
+        @Override
+        public long lastReturnMillis() {
+            return lastReturnMillis;
+        }
 
         LiveNodes now() {
             return accepted.getLast();
