@@ -213,7 +213,8 @@ collector_flag() {
     if [ -n "$limit" ] && [ "$limit" -le 512000 ]; then
         say -XX:+UseSerialGC -XX:-ShrinkHeapInSteps -XX:MaxHeapFreeRatio=50
     else
-        say -XX:+UseG1GC -XX:+ExplicitGCInvokesConcurrent -XX:MaxHeapFreeRatio=50
+        # With the default ratio G1 grows a small heap as soon as it collects for 1 % of the time.
+        say -XX:+UseG1GC -XX:+ExplicitGCInvokesConcurrent -XX:MaxHeapFreeRatio=50 -XX:GCTimeRatio=1
         # Room for what a start allocates, so that it needs no collection; more would only make an idle
         # node larger.
         [ -n "${JVM_XMN:-}" ] || say -XX:NewSize=20m
@@ -309,6 +310,10 @@ takes_archive() {
         "$JAVA_HOME/bin/java" "-XX:AOTCache=$archive" -cp "$classpath" $flags -version >/dev/null 2>&1
 }
 
+# With less inlining the optimizing compiler needs a fraction of its time, which it takes from clients
+# in the first minutes; docs/decisions/0023-jvm-flags.md.
+INLINING='-XX:FreqInlineSize=100 -XX:MaxInlineLevel=9 -XX:InlineSmallCode=1000'
+
 # run_node LIB WORD...: replaces this process by a node. Crash reports of the JVM go to LOGS. The
 # Raft library uses the signal USR2, with which the flight recorder samples threads, so the JVM gets
 # another signal for that.
@@ -320,7 +325,7 @@ run_node() {
     export _JAVA_SR_SIGNUM=40
     run_java "$node_lib" node "$(memory_flags) $(collector_flag) -XX:+ExitOnOutOfMemoryError
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
-        $(trim_flag) $(debug_flag) $(said_to_jvm)" "$@"
+        -XX:+UseCompactObjectHeaders $INLINING $(trim_flag) $(debug_flag) $(said_to_jvm)" "$@"
 }
 
 # start_in_background LIB WORD...: starts a node, and returns and prints its output when it is

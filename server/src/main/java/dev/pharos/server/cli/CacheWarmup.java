@@ -2,71 +2,159 @@ package dev.pharos.server.cli;
 
 import dev.pharos.server.cli.client.NodeClient;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
- * Sends typical requests to a node while the AOT cache of its classes is recorded, so that the
- * cache covers the code paths that nodes use most. Called by {@code ./pharos}; not a command for
- * users.
+ * Puts a cluster under typical load while the AOT cache of one node is recorded, so that the cache
+ * has the classes and method profiles that nodes need first. Called by {@code ./pharos}; not a
+ * command for users.
  */
 final class CacheWarmup {
-    private static final int TIMES = 3_000;
-    private static final int NAMES = 500;
+    /** Rounds of each client, with the recorded node as the leader and again as a follower. */
+    private static final int ROUNDS = 100;
 
-    /** Interval, in configurations, at which the other kinds of requests are sent. */
-    private static final int ELSE = 10;
+    private static final int CLIENTS = 8;
+    private static final int NAMES = 50;
+
+    /** Rounds after which a client leaves and another one comes. */
+    private static final int CONNECTION_ROUNDS = 10;
 
     private static final String GROUP = "DEFAULT_GROUP";
     private static final String TEXT = "0123456789abcdef".repeat(64);
     private static final String INSTANCE = "/v1/ns/instance";
+    private static final String LOOPBACK = "127.0.0.1";
 
-    private final NodeClient node;
+    private final List<Integer> ports;
+    private final AtomicInteger refused = new AtomicInteger();
 
-    CacheWarmup(NodeClient node) {
-        this.node = node;
+    /** {@code ports}: HTTP ports of nodes on loopback; the first node gets most requests. */
+    CacheWarmup(List<Integer> ports) {
+        this.ports = ports;
     }
 
-    /** Argument: {@code HOST:PORT} of a node whose data can be overwritten. */
-    public static void main(String[] arguments) throws IOException {
-        new CacheWarmup(NodeClient.forAddress(arguments[0])).run(TIMES);
-    }
-
-    void run(int times) throws IOException {
-        for (int i = 0; i < times; i++) {
-            String dataId = "exercise-" + i % NAMES;
-            send(ConfigCli.CONFIGS, Map.of("dataId", dataId, "group", GROUP, "content", i + TEXT));
-            if (i % ELSE == 0) {
-                require(node.find(ConfigCli.CONFIGS, Map.of("dataId", dataId, "group", GROUP)));
-                instance(i);
+    /**
+     * Arguments: the HTTP ports of a cluster whose data can be overwritten; first the recorded
+     * node.
+     */
+    public static void main(String[] arguments) throws Exception {
+        List<Integer> ports = Stream.of(arguments).map(Integer::valueOf).toList();
+        for (int leader : List.of(ports.getFirst(), ports.getLast())) {
+            node(ports.getFirst())
+                    .send(
+                            "/v3/admin/core/cluster/leader",
+                            Map.of(),
+                            Map.of("to", LOOPBACK + ":" + leader));
+            int refused = new CacheWarmup(ports).run(ROUNDS);
+            if (refused > 0) {
+                LoggerFactory.getLogger(CacheWarmup.class)
+                        .warn("{} requests were refused", refused);
             }
         }
     }
 
-    private void instance(int i) throws IOException {
-        boolean ephemeral = i % (2 * ELSE) == 0;
-        String name = (ephemeral ? "exercise-" : "exercise-kept-") + i % NAMES;
-        Map<String, String> parameters = Map.of("serviceName", name);
-        send(
-                INSTANCE,
+    /** Returns the number of refused requests; on a busy machine some are, which does no harm. */
+    int run(int rounds) throws ExecutionException, InterruptedException {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Callable<Void>> clients =
+                    IntStream.range(0, CLIENTS)
+                            .<Callable<Void>>mapToObj(
+                                    client ->
+                                            () -> {
+                                                runClient(client, rounds);
+                                                return null;
+                                            })
+                            .toList();
+            for (Future<Void> done : threads.invokeAll(clients)) {
+                done.get();
+            }
+        }
+        return refused.get();
+    }
+
+    private void runClient(int client, int rounds) throws IOException {
+        int port = ports.get(client < ports.size() ? client : 0);
+        for (int first = 0; first < rounds; first += CONNECTION_ROUNDS) {
+            try (WarmupConnection connection = new WarmupConnection(port)) {
+                for (int round = first; round < first + CONNECTION_ROUNDS; round++) {
+                    String name = "exercise-" + (client + round) % NAMES;
+                    useNaming(connection, name, client);
+                    useConfigs(connection, name, round + TEXT);
+                    if (round % 2 == 0) {
+                        useHttp(port, name, round);
+                    }
+                }
+            }
+        }
+    }
+
+    private void useNaming(WarmupConnection connection, String name, int client) {
+        String service =
+                ",'namespace':'public','groupName':'%s','serviceName':'%s'".formatted(GROUP, name);
+        String instance =
+                ",'type':'registerInstance','instance':{'weight':1.0,'healthy':true"
+                        + ",'ephemeral':true,"
+                        + "'clusterName':'DEFAULT','metadata':{'zone':'a'},"
+                        + "'ip':'%s','port':%d}".formatted(LOOPBACK, 1 + client);
+        count(connection.ask("InstanceRequest", service + instance));
+        count(connection.ask("SubscribeServiceRequest", service + ",'subscribe':true"));
+        count(connection.ask("ServiceQueryRequest", service));
+        count(connection.ask("HealthCheckRequest", ""));
+    }
+
+    private void useConfigs(WarmupConnection connection, String name, String content) {
+        String config = "'dataId':'%s','group':'%s','tenant':''".formatted(name, GROUP);
+        count(
+                connection.ask(
+                        "ConfigPublishRequest", "," + config + ",'content':'" + content + "'"));
+        count(connection.ask("ConfigQueryRequest", "," + config));
+        count(
+                connection.ask(
+                        "ConfigBatchListenRequest",
+                        ",'listen':true,'configListenContexts':[{" + config + ",'md5':''}]"));
+    }
+
+    /** Nodes probe persistent instances, so each instance has the address of the node itself. */
+    private void useHttp(int port, String name, int round) throws IOException {
+        NodeClient node = node(port);
+        Map<String, String> config =
+                Map.of("dataId", name, "group", GROUP, "content", TEXT + round);
+        count(node.send(ConfigCli.CONFIGS, Map.of(), config).isSuccess());
+        count(node.find(ConfigCli.CONFIGS, Map.of("dataId", name, "group", GROUP)).isSuccess());
+        boolean isEphemeral = round % CONNECTION_ROUNDS != 0;
+        Map<String, String> instance =
                 Map.of(
                         "serviceName",
-                        name,
+                        isEphemeral ? name : "kept-" + name,
                         "ip",
-                        "10.0.0." + i / ELSE % 250,
+                        LOOPBACK,
                         "port",
-                        "8080",
+                        String.valueOf(port),
                         "ephemeral",
-                        String.valueOf(ephemeral)));
-        require(node.find(INSTANCE + "/list", parameters));
+                        String.valueOf(isEphemeral));
+        count(node.send(INSTANCE, Map.of(), instance).isSuccess());
+        count(node.find(INSTANCE + "/list", Map.of("serviceName", name)).isSuccess());
+        if (isEphemeral) {
+            count(node.put(INSTANCE + "/beat", instance).isSuccess());
+        }
     }
 
-    private void send(String path, Map<String, String> form) throws IOException {
-        require(node.send(path, Map.of(), form));
+    private static NodeClient node(int port) throws IOException {
+        return NodeClient.forAddress(LOOPBACK + ":" + port);
     }
 
-    private void require(NodeClient.Response response) throws IOException {
-        if (!response.isSuccess()) {
-            throw node.refused(response);
+    private void count(boolean isSuccess) {
+        if (!isSuccess) {
+            refused.incrementAndGet();
         }
     }
 }

@@ -127,11 +127,11 @@ final class CliMainTest {
     }
 
     @Test
-    void warmupCreatesConfigurationsAndInstances() throws IOException {
-        new CacheWarmup(NodeClient.forAddress(server)).run(21);
-        assertThat(json("config", "get", "exercise-20").get("content")).startsWith("200123");
-        assertThat(runAtServer("service", "list").out())
-                .contains("exercise-20", "exercise-kept-10");
+    void warmupSendsOnlyRequestsThatNodesAccept() throws Exception {
+        int port = Integer.parseInt(server.substring(server.lastIndexOf(':') + 1));
+        assertThat(new CacheWarmup(List.of(port)).run(1)).as("refused requests").isZero();
+        assertThat(json("config", "get", "exercise-16").get("content")).startsWith("90123");
+        assertThat(runAtServer("service", "list").out()).contains("exercise-2", "kept-exercise-0");
     }
 
     @Test

@@ -60,9 +60,13 @@ public final class GrpcServer implements AutoCloseable {
     private static final Logger GRPC_LOG = Logger.getLogger("io.grpc.netty");
 
     private static final PayloadMarshaller MARSHALLER = new PayloadMarshaller();
-    private static final MethodDescriptor<Payload, Payload> REQUEST =
+
+    /** Method for the requests of a client. */
+    public static final MethodDescriptor<Payload, Payload> REQUEST =
             method(MethodType.UNARY, "Request", "request");
-    private static final MethodDescriptor<Payload, Payload> STREAM =
+
+    /** Method for its set-up, and for pushes to it. */
+    public static final MethodDescriptor<Payload, Payload> STREAM =
             method(MethodType.BIDI_STREAMING, "BiRequestStream", "requestBiStream");
 
     /**
