@@ -23,6 +23,7 @@ trap 'exit 130' INT TERM
 "$top/pharos" stop --data "$folder/first" >/dev/null
 
 drive() {
-    "$JAVA_HOME/bin/java" -Xms128m -Xmx512m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED \
-        --sun-misc-unsafe-memory-access=allow -cp "$top/bench/target/classes:$lib/*" "$@"
+    "$JAVA_HOME/bin/java" "-Xms${driver_heap:-512m}" "-Xmx${driver_heap:-512m}" -XX:+UseSerialGC \
+        --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
+        -cp "$top/bench/target/classes:$lib/*" "$@"
 }

@@ -4,9 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.testkit.client.GrpcEnvelope;
 import java.net.URLEncoder;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Requests as client libraries send them, encoded. */
 public final class EncodedRequests {
+    /** Part of every successful answer over gRPC. */
+    public static final String SUCCESS = "\"resultCode\":200";
+
     private EncodedRequests() {}
 
     public static byte[] serverCheck() {
@@ -22,12 +27,33 @@ public final class EncodedRequests {
                         + "\"tenant\":\"\",\"abilityTable\":{},\"module\":\"internal\"}");
     }
 
-    public static byte[] pushAnswer(String requestId) {
+    public static byte[] healthCheck() {
         return GrpcEnvelope.payload(
-                "NotifySubscriberResponse",
+                "HealthCheckRequest", "{\"headers\":{},\"module\":\"internal\"}");
+    }
+
+    /**
+     * Returns the acknowledgement of a server's request of the type {@code subject + "Request"}.
+     */
+    public static byte[] acknowledgement(String subject, String requestId) {
+        return GrpcEnvelope.payload(
+                subject + "Response",
                 "{\"resultCode\":200,\"errorCode\":0,\"requestId\":\""
                         + requestId
                         + "\",\"success\":true}");
+    }
+
+    /** Returns a request that listens to configurations, given with the md5 that the client has. */
+    public static byte[] listen(Map<String, String> md5ByDataId) {
+        String listened =
+                md5ByDataId.entrySet().stream()
+                        .map(known -> listenContext(known.getKey(), known.getValue()))
+                        .collect(Collectors.joining(","));
+        return GrpcEnvelope.payload(
+                "ConfigBatchListenRequest",
+                "{\"headers\":{},\"module\":\"config\",\"listen\":true,\"configListenContexts\":["
+                        + listened
+                        + "]}");
     }
 
     public static byte[] register(String service, String ip, int port, int version) {
@@ -135,6 +161,11 @@ public final class EncodedRequests {
 
     public static byte[] httpGet(String dataId) {
         return http("GET", "/v1/cs/configs?dataId=" + dataId + "&group=DEFAULT_GROUP", "");
+    }
+
+    private static String listenContext(String dataId, String md5) {
+        return "{\"dataId\":\"%s\",\"group\":\"DEFAULT_GROUP\",\"tenant\":\"\",\"md5\":\"%s\"}"
+                .formatted(dataId, md5);
     }
 
     private static String naming(String service) {

@@ -8,12 +8,11 @@ import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.socket.nio.NioSocketChannel;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -25,19 +24,15 @@ public final class GrpcLoadConnection implements LoadConnection {
      */
     private static final long SETTLE_MILLIS = 150;
 
+    private static final List<String> ACKNOWLEDGED =
+            List.of("NotifySubscriber", "ConfigChangeNotify", "ClientDetection");
+
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final ManagedChannel channel;
     private final ClientCall<byte[], byte[]> stream;
 
     private GrpcLoadConnection(EventLoopGroup loops, int port) {
-        channel =
-                NettyChannelBuilder.forAddress(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
-                        .eventLoopGroup(loops)
-                        .channelType(NioSocketChannel.class)
-                        .directExecutor()
-                        .usePlaintext()
-                        .disableRetry()
-                        .build();
+        channel = GrpcCalls.channel(loops, port);
         stream = channel.newCall(GrpcEnvelope.STREAM, CallOptions.DEFAULT);
     }
 
@@ -63,13 +58,21 @@ public final class GrpcLoadConnection implements LoadConnection {
                     @Override
                     public void onMessage(byte[] message) {
                         stream.request(1);
-                        if (ResponseBytes.contains(message, "SetupAckRequest")) {
+                        if (ResponseBytes.isType(message, "SetupAckRequest")) {
                             acknowledged.complete(true);
-                        } else if (ResponseBytes.contains(message, "NotifySubscriberRequest")) {
-                            String id = ResponseBytes.quotedAfter(message, "\"requestId\":\"");
-                            stream.sendMessage(EncodedRequests.pushAnswer(id));
+                        }
+                        for (String subject : ACKNOWLEDGED) {
+                            if (ResponseBytes.isType(message, subject + "Request")) {
+                                String id = ResponseBytes.quotedAfter(message, "\"requestId\":\"");
+                                stream.sendMessage(EncodedRequests.acknowledgement(subject, id));
+                            }
                         }
                         pushes.accept(message);
+                    }
+
+                    @Override
+                    public void onClose(Status status, Metadata trailers) {
+                        ended.complete(null);
                     }
                 },
                 new Metadata());
@@ -79,44 +82,21 @@ public final class GrpcLoadConnection implements LoadConnection {
 
     @Override
     public void send(byte[] request, Reply reply) {
-        ClientCall<byte[], byte[]> call = channel.newCall(GrpcEnvelope.UNARY, CallOptions.DEFAULT);
-        call.start(
-                new ClientCall.Listener<>() {
-                    private byte[] got = new byte[0];
-
-                    @Override
-                    public void onMessage(byte[] message) {
-                        got = message;
-                    }
-
-                    @Override
-                    public void onClose(Status status, Metadata trailers) {
-                        if (status.isOk()) {
-                            reply.arrived(200, got);
-                        } else {
-                            reply.arrived(0, status.toString().getBytes(UTF_8));
-                        }
-                    }
-                },
-                new Metadata());
-        call.sendMessage(request);
-        call.halfClose();
-        call.request(2);
+        GrpcCalls.send(channel, GrpcEnvelope.UNARY, request, reply);
     }
 
-    public byte[] ask(byte[] request) throws Exception {
-        CompletableFuture<byte[]> answer = new CompletableFuture<>();
-        send(
-                request,
-                (status, body) -> {
-                    if (status == 200) {
-                        answer.complete(body);
-                    } else {
-                        answer.completeExceptionally(
-                                new IllegalStateException(new String(body, UTF_8)));
-                    }
-                });
-        return answer.get(10, TimeUnit.SECONDS);
+    /** Sends a request and waits for its answer; throws unless that reports success. */
+    public byte[] require(byte[] request) throws Exception {
+        byte[] answer = ask(request);
+        if (!ResponseBytes.contains(answer, EncodedRequests.SUCCESS)) {
+            throw new IOException(new String(answer, UTF_8));
+        }
+        return answer;
+    }
+
+    /** Returns a stage that completes when the server has ended the connection. */
+    public CompletionStage<Void> ended() {
+        return ended;
     }
 
     @Override

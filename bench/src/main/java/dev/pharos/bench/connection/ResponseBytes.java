@@ -1,40 +1,51 @@
 package dev.pharos.bench.connection;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /** Finds text in responses without decoding them. */
 public final class ResponseBytes {
+    private static final int HEAD_BYTES = 80;
+
     private ResponseBytes() {}
 
-    /** Returns whether the bytes contain this text. */
+    /** Returns whether the bytes contain this ASCII text. */
     public static boolean contains(byte[] bytes, String text) {
-        return indexOf(bytes, text.getBytes(UTF_8)) >= 0;
+        return new String(bytes, ISO_8859_1).contains(text);
+    }
+
+    /** Returns how often the bytes contain this ASCII text. */
+    public static int count(byte[] bytes, String text) {
+        String all = new String(bytes, ISO_8859_1);
+        int count = 0;
+        for (int at = all.indexOf(text); at >= 0; at = all.indexOf(text, at + 1)) {
+            count++;
+        }
+        return count;
     }
 
     /** Returns the text between a marker and the next quote; empty without the marker. */
     public static String quotedAfter(byte[] bytes, String marker) {
-        int from = indexOf(bytes, marker.getBytes(UTF_8));
-        if (from < 0) {
-            return "";
-        }
-        int start = from + marker.length();
-        int end = start;
-        while (end < bytes.length && bytes[end] != '"') {
-            end++;
-        }
-        return new String(bytes, start, end - start, UTF_8);
+        String all = new String(bytes, ISO_8859_1);
+        int from = all.indexOf(marker);
+        int end = from < 0 ? -1 : all.indexOf('"', from + marker.length());
+        return end < 0 ? "" : all.substring(from + marker.length(), end);
     }
 
-    private static int indexOf(byte[] bytes, byte[] wanted) {
-        for (int i = 0; i <= bytes.length - wanted.length; i++) {
-            int same = 0;
-            while (same < wanted.length && bytes[i + same] == wanted[same]) {
-                same++;
-            }
-            if (same == wanted.length) {
-                return i;
-            }
+    /** Returns the whole number that follows a marker; 0 without the marker. */
+    public static long numberAfter(byte[] bytes, String marker) {
+        int from = new String(bytes, ISO_8859_1).indexOf(marker);
+        long number = 0;
+        for (int at = from + marker.length();
+                from >= 0 && at < bytes.length && Character.isDigit(bytes[at]);
+                at++) {
+            number = 10 * number + bytes[at] - '0';
         }
-        return -1;
+        return number;
+    }
+
+    /** Returns whether a gRPC message is of this type, which stands near its front. */
+    public static boolean isType(byte[] message, String type) {
+        return new String(message, 0, Math.min(message.length, HEAD_BYTES), ISO_8859_1)
+                .contains(type);
     }
 }

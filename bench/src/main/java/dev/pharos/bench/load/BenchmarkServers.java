@@ -57,7 +57,10 @@ final class BenchmarkServers implements AutoCloseable {
             command.environment().put("PHAROS_REGISTRY_ALLOWED_NETWORKS", "127.0.0.0/8,::1");
             command.redirectErrorStream(true).redirectOutput(output.toFile());
             long begin = System.nanoTime();
-            return new Launch(command.start(), output, begin);
+            Process process = command.start();
+            // A benchmark that fails or is interrupted leaves no server behind.
+            Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+            return new Launch(process, output, begin);
         }
 
         long pid() {
@@ -69,8 +72,9 @@ final class BenchmarkServers implements AutoCloseable {
          * process and throws if that takes too long.
          */
         double millisUntil(BooleanSupplier holds) throws IOException, InterruptedException {
+            long called = System.nanoTime();
             while (!holds.getAsBoolean()) {
-                long waited = System.nanoTime() - beginNanos;
+                long waited = System.nanoTime() - called;
                 if (waited > TimeUnit.SECONDS.toNanos(START_SECONDS_MAX) || !process.isAlive()) {
                     end();
                     throw new IllegalStateException("no start: " + Files.readString(output));
@@ -89,6 +93,11 @@ final class BenchmarkServers implements AutoCloseable {
                     .orElse("not said to be ready yet");
         }
 
+        /** Kills the process, and returns when it has ended. */
+        void kill() {
+            process.destroyForcibly().onExit().join();
+        }
+
         /** Stops the process, and returns when it has ended. */
         void end() {
             process.destroy();
@@ -96,7 +105,7 @@ final class BenchmarkServers implements AutoCloseable {
                     process.onExit()
                             .completeOnTimeout(process, END_SECONDS_MAX, TimeUnit.SECONDS)
                             .join();
-            process.destroyForcibly().onExit().join();
+            kill();
         }
     }
 
@@ -146,7 +155,7 @@ final class BenchmarkServers implements AutoCloseable {
         try (GrpcLoadConnection connection =
                 GrpcLoadConnection.open(loops, httpPort + 1000, _ -> {})) {
             byte[] answer = connection.ask(EncodedRequests.register("first", "10.9.0.1", 80, 1));
-            return bare || ResponseBytes.contains(answer, "\"resultCode\":200");
+            return bare || ResponseBytes.contains(answer, EncodedRequests.SUCCESS);
         } catch (Exception _) { // not yet
             return false;
         }

@@ -1,7 +1,5 @@
 package dev.pharos.bench.load;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.pharos.bench.connection.EncodedRequests;
 import dev.pharos.bench.connection.HttpLoadConnection;
 import io.netty.channel.EventLoopGroup;
@@ -12,7 +10,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,14 +49,10 @@ public final class DurabilityBenchmark {
         try {
             DurabilityBenchmark durabilityBenchmark =
                     new DurabilityBenchmark(loops, new Nodes(arguments[0], loops), folder);
-            ResultPrinter.print(
-                    "load average before: %s",
-                    List.of(Files.readString(Path.of("/proc/loadavg")).strip()));
+            ResultPrinter.print("load average before: %s", List.of(ProcessStats.loadAverage()));
             durabilityBenchmark.small();
             durabilityBenchmark.large();
-            ResultPrinter.print(
-                    "load average after: %s",
-                    List.of(Files.readString(Path.of("/proc/loadavg")).strip()));
+            ResultPrinter.print("load average after: %s", List.of(ProcessStats.loadAverage()));
         } finally {
             loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
         }
@@ -92,35 +85,28 @@ public final class DurabilityBenchmark {
                 .send(request, () -> warm.incrementAndGet() > 5000 * Math.min(writers, 8));
         double before = DiskBenchmark.syncsPerSecond(folder);
         double cpu = ProcessStats.cpuSeconds(node.pid());
-        double work = ProcessStats.workSeconds(node.pid());
+
         long begin = System.nanoTime();
         long end = begin + TimeUnit.SECONDS.toNanos(WINDOW_SECONDS);
         int done = writers(node, writers).send(request, () -> System.nanoTime() > end);
         double seconds = (System.nanoTime() - begin) / 1e9;
         double used = ProcessStats.cpuSeconds(node.pid()) - cpu;
-        double worked = ProcessStats.workSeconds(node.pid()) - work;
+
         double rate = (before + DiskBenchmark.syncsPerSecond(folder)) / 2;
         ResultPrinter.print(
-                "publish, %4d writers: %6.0f a second = %.2f x the disk's %.0f, %.0f us CPU each,"
-                        + " %.0f without compilers",
-                List.of(
-                        writers,
-                        done / seconds,
-                        done / seconds / rate,
-                        rate,
-                        used * 1e6 / done,
-                        worked * 1e6 / done));
+                "publish, %4d writers: %6.0f a second = %.2f x the disk's %.0f, %.0f us CPU each",
+                List.of(writers, done / seconds, done / seconds / rate, rate, used * 1e6 / done));
     }
 
     /** Measures a node with much data: memory per item, starts from the log and from a snapshot. */
     private void large() throws Exception {
         Path data = folder.resolve("large");
         try (Nodes.Running node = nodes.start("fresh", data, LARGE, NO_SNAPSHOTS)) {
-            long before = node.heapBytes();
+            long before = ProcessStats.heapBytes(node.pid());
             fill(node, CONFIGS, i -> EncodedRequests.httpPublish("c-" + i, i + CONTENT));
-            long between = node.heapBytes();
+            long between = ProcessStats.heapBytes(node.pid());
             fill(node, INSTANCES, i -> EncodedRequests.httpPersistent("s-" + i / 10, i));
-            long after = node.heapBytes();
+            long after = ProcessStats.heapBytes(node.pid());
             ResultPrinter.print(
                     "heap: %d bytes a configuration of 1 KiB with its first history row,"
                             + " %d a persistent instance (10 a service)",
@@ -174,22 +160,6 @@ public final class DurabilityBenchmark {
                 try (InputStream backup = call.getInputStream()) {
                     backup.transferTo(OutputStream.nullOutputStream());
                 }
-            }
-
-            /** Returns the size of all reachable objects. */
-            long heapBytes() throws IOException, InterruptedException {
-                String jcmd = Path.of(System.getenv("JAVA_HOME"), "bin", "jcmd").toString();
-                Process call =
-                        new ProcessBuilder(jcmd, String.valueOf(pid()), "GC.class_histogram")
-                                .start();
-                String output = new String(call.getInputStream().readAllBytes(), UTF_8);
-                call.waitFor();
-                return output.lines()
-                        .filter(line -> line.startsWith("Total"))
-                        .map(line -> line.strip().split("\\s+", -1))
-                        .mapToLong(words -> Long.parseLong(words[words.length - 1]))
-                        .findFirst()
-                        .orElseThrow();
             }
 
             @Override

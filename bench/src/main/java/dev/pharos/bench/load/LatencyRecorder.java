@@ -28,10 +28,10 @@ final class LatencyRecorder {
         return count * 1e9 / (lastEnd - firstBegin);
     }
 
-    /** Returns the duration that 99 % of the requests did not exceed. */
-    synchronized double p99Millis() {
+    /** Returns the duration that this share of the requests did not exceed. */
+    synchronized double millisOf(double share) {
         long[] sorted = Arrays.copyOf(nanos, count);
         Arrays.sort(sorted);
-        return sorted[Math.max(0, (int) Math.ceil(count * 0.99) - 1)] / 1e6;
+        return sorted[Math.max(0, (int) Math.ceil(count * share) - 1)] / 1e6;
     }
 }

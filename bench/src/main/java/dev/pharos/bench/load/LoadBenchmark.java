@@ -6,7 +6,6 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,13 +21,12 @@ public final class LoadBenchmark {
     private static final int IDLE_SECONDS = 10;
     private static final int WARM_UP_SECONDS = 10;
 
-    /** Another server may have much more code to compile. */
-    private static final int LONG_WARM_UP_SECONDS = 30;
-
     /** Time in which a node releases the memory that the load took. */
     private static final int REST_SECONDS = 30;
 
     private static final int ROUNDS = 3;
+    private static final int FIRST_CLIENTS = 8;
+    private static final int FIRST_SERVICES = 200;
 
     private final EventLoopGroup loops;
     private final BenchmarkServers servers;
@@ -64,9 +62,8 @@ public final class LoadBenchmark {
     }
 
     private void measure(String script, int otherPort) throws Exception {
-        print(
-                "load average before: %s",
-                List.of(Files.readString(Path.of("/proc/loadavg")).strip()));
+        print("load average before: %s", List.of(ProcessStats.loadAverage()));
+        warmUpDriver(script);
         BenchmarkTarget node = startNode(script);
         BenchmarkTarget other = otherPort == 0 ? servers.bare().target() : awaitOther(otherPort);
         print("%n%-14s | %23s | %23s | %s", List.of("", name(other), "Pharos", "CPU ratio"));
@@ -81,16 +78,23 @@ public final class LoadBenchmark {
         if (!other.bare()) {
             measureAfterLoad(name(other), other);
         }
-        print(
-                "load average after: %s",
-                List.of(Files.readString(Path.of("/proc/loadavg")).strip()));
+        print("load average after: %s", List.of(ProcessStats.loadAverage()));
+    }
+
+    /** Otherwise the first server would be measured with a driver that is not compiled yet. */
+    private void warmUpDriver(String script) throws Exception {
+        BenchmarkServers.Started started = servers.node(script);
+        Sample _ =
+                Workload.grpcRegister()
+                        .measure(loops, List.of(started.target()), WARM_UP_SECONDS, 1);
+        started.launch().end();
     }
 
     private static String name(BenchmarkTarget other) {
         return other.bare() ? "bare" : "port " + other.httpPort();
     }
 
-    private BenchmarkTarget awaitOther(int port) throws InterruptedException {
+    private BenchmarkTarget awaitOther(int port) throws Exception {
         boolean ranBefore = servers.registers(port, false);
         if (!ranBefore) {
             print("%nwaiting for a server on port %d: start it now", List.of(port));
@@ -113,6 +117,7 @@ public final class LoadBenchmark {
         }
         BenchmarkTarget other = new BenchmarkTarget(port, pid, false);
         measureIdle(other);
+        measureFirstRegistrations(other);
         return other;
     }
 
@@ -132,10 +137,6 @@ public final class LoadBenchmark {
                         ProcessStats.peakMegabytes(server.pid())));
     }
 
-    /**
-     * Prints each start, including the first, at the end of which the archive of loaded classes is
-     * written.
-     */
     private BenchmarkTarget startNode(String script) throws Exception {
         int starts = quick ? 2 : 4;
         for (int i = 1; ; i++) {
@@ -145,9 +146,23 @@ public final class LoadBenchmark {
                     List.of(i, started.millis(), started.launch().ready()));
             if (i == starts) {
                 measureIdle(started.target());
+                measureFirstRegistrations(started.target());
                 return started.target();
             }
             started.launch().end();
+        }
+    }
+
+    /**
+     * Measures the first load that a server gets: new services, from clients that all come at once.
+     */
+    private void measureFirstRegistrations(BenchmarkTarget server) throws Exception {
+        try (Providers providers = Providers.connect(loops, server, FIRST_CLIENTS)) {
+            print(
+                    "first %d registrations: %.0f a second",
+                    List.of(
+                            FIRST_CLIENTS * FIRST_SERVICES,
+                            providers.register("first-", FIRST_SERVICES)));
         }
     }
 
@@ -165,39 +180,26 @@ public final class LoadBenchmark {
             throws Exception {
         List<Sample> ofOther = new ArrayList<>();
         List<Sample> ofNode = new ArrayList<>();
-        String failure = "";
-        String otherFailure = "";
-        // The JIT compilers must be idle on both sides, or the ratio would compare two cold
-        // servers.
-        int warmUp = quick ? 3 : other.bare() ? WARM_UP_SECONDS : LONG_WARM_UP_SECONDS;
-        Sample _ = new ClosedLoop(loops, other, workload).run(warmUp, 1);
-        Sample _ = new ClosedLoop(loops, node, workload).run(warmUp, 1);
+        // Compilers count, so they get time to finish on both sides.
+        int warmUp = quick ? 3 : WARM_UP_SECONDS;
+        int seconds = quick ? 2 : 3;
+        Sample _ = workload.measure(loops, List.of(other), warmUp, 1);
+        Sample _ = workload.measure(loops, List.of(node), warmUp, 1);
         for (int round = 0; round < (quick ? 1 : ROUNDS); round++) {
-            ClosedLoop otherLoop = new ClosedLoop(loops, other, workload);
-            ofOther.add(otherLoop.run(1, quick ? 2 : 4));
-            otherFailure = otherLoop.firstFailure();
-            ClosedLoop closedLoop = new ClosedLoop(loops, node, workload);
-            ofNode.add(closedLoop.run(1, quick ? 2 : 4));
-            failure = closedLoop.firstFailure();
+            ofOther.add(workload.measure(loops, List.of(other), 1, seconds));
+            ofNode.add(workload.measure(loops, List.of(node), 1, seconds));
         }
         Sample a = Sample.median(ofOther);
         Sample b = Sample.median(ofNode);
         print(
-                "%-14s | %11.1f %11.0f | %11.1f %11.0f | %.2f%s",
+                "%-14s | %11.1f %11.0f | %11.1f %11.0f | %.2f",
                 List.of(
                         workload.name(),
                         a.cpuMicros(),
                         a.perSecond(),
                         b.cpuMicros(),
                         b.perSecond(),
-                        b.cpuMicros() / a.cpuMicros(),
-                        failures(name(other), a, otherFailure) + failures("Pharos", b, failure)));
-    }
-
-    private static String failures(String server, Sample sample, String first) {
-        return sample.failures() == 0
-                ? ""
-                : "  " + server + " FAILED " + sample.failures() + ": " + first;
+                        b.cpuMicros() / a.cpuMicros()));
     }
 
     private static void print(String format, List<Object> values) {

@@ -5,7 +5,6 @@ import dev.pharos.bench.connection.HttpLoadConnection;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -88,9 +87,7 @@ public final class MysqlBenchmark {
     }
 
     private static void printLoad(String when) throws Exception {
-        ResultPrinter.print(
-                "load average %s: %s",
-                List.of(when, Files.readString(Path.of("/proc/loadavg")).strip()));
+        ResultPrinter.print("load average %s: %s", List.of(when, ProcessStats.loadAverage()));
     }
 
     private void run() throws Exception {
@@ -144,7 +141,7 @@ public final class MysqlBenchmark {
         Path output = folder.resolve(name + ".log");
         BenchmarkServers.Launch launch =
                 BenchmarkServers.Launch.of(new ProcessBuilder(command), output);
-        Runtime.getRuntime().addShutdownHook(new Thread(launch::end));
+
         return new Node(
                 launch,
                 port,
@@ -208,8 +205,8 @@ public final class MysqlBenchmark {
             }
             double rate = median(publishes, LatencyRecorder::perSecond);
             double rowRate = median(commits, LatencyRecorder::perSecond);
-            double p99 = median(publishes, LatencyRecorder::p99Millis);
-            double rowP99 = median(commits, LatencyRecorder::p99Millis);
+            double p99 = median(publishes, round -> round.millisOf(0.99));
+            double rowP99 = median(commits, round -> round.millisOf(0.99));
             ResultPrinter.print(
                     "publish, %3d writers: %5.0f a second = %.2f x the database's %.0f single-row"
                             + " commits; p99 %.1f ms = %.2f x %.1f ms; CPU of the database %.0f us"

@@ -1,11 +1,12 @@
 package dev.pharos.bench.load;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Statistics of a process, from {@code /proc}. */
 final class ProcessStats {
@@ -17,6 +18,27 @@ final class ProcessStats {
     static double cpuSeconds(long pid) {
         List<String> fields = statFields(pid);
         return (Long.parseLong(fields.get(11)) + Long.parseLong(fields.get(12))) / TICKS_PER_SECOND;
+    }
+
+    static double cpuSeconds(List<Long> pids) {
+        return pids.stream().mapToDouble(ProcessStats::cpuSeconds).sum();
+    }
+
+    /** Returns the size of all reachable objects of a JVM. */
+    static long heapBytes(long pid) throws IOException {
+        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        Process call = new ProcessBuilder(jcmd, String.valueOf(pid), "GC.class_histogram").start();
+        return new String(call.getInputStream().readAllBytes(), UTF_8)
+                .lines()
+                .filter(line -> line.startsWith("Total"))
+                .map(line -> line.strip().split("\\s+", -1))
+                .mapToLong(words -> Long.parseLong(words[words.length - 1]))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    static String loadAverage() {
+        return read(Path.of("/proc/loadavg")).strip();
     }
 
     /** Returns the uptime of the machine at which a process began. */
@@ -31,20 +53,6 @@ final class ProcessStats {
     private static List<String> statFields(long pid) {
         String stat = read(pid, "stat");
         return List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1));
-    }
-
-    /**
-     * Returns the CPU time without that of the JIT compilers, which become idle after a while, and
-     * on a busy machine only after a long time.
-     */
-    static double workSeconds(long pid) {
-        return ofThreads(pid, ProcessStats::workNanos) / 1e9;
-    }
-
-    private static long workNanos(Path thread) throws IOException {
-        return Files.readString(thread.resolve("comm")).contains("CompilerThre")
-                ? 0
-                : Long.parseLong(Files.readString(thread.resolve("schedstat")).split(" ", -1)[0]);
     }
 
     static double residentMegabytes(long pid) {
@@ -64,39 +72,6 @@ final class ProcessStats {
                         .findFirst()
                         .orElseThrow();
         return Long.parseLong(kilobytes) / 1024.0;
-    }
-
-    /** Returns the number of voluntary and involuntary context switches of all threads. */
-    static long switches(long pid) {
-        return ofThreads(pid, ProcessStats::switchesOfThread);
-    }
-
-    private static long switchesOfThread(Path thread) throws IOException {
-        return Files.readAllLines(thread.resolve("status")).stream()
-                .filter(line -> line.contains("ctxt_switches:"))
-                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-                .sum();
-    }
-
-    private interface Figure {
-        long of(Path thread) throws IOException;
-    }
-
-    /** Returns the sum over all threads that still exist. */
-    private static long ofThreads(long pid, Figure figure) {
-        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
-            return threads.mapToLong(thread -> ofThread(thread, figure)).sum();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static long ofThread(Path thread, Figure figure) {
-        try {
-            return figure.of(thread);
-        } catch (IOException _) {
-            return 0; // the thread has just ended
-        }
     }
 
     private static String read(long pid, String file) {

@@ -19,6 +19,11 @@ record PushLatency(double p50Millis, double p99Millis, int awaited, int arrived)
     private static final int WARM_UP_ROUNDS = 10;
     private static final long ROUND_MILLIS = 200;
 
+    /**
+     * Each round registers another port: not every server takes new metadata for a known address.
+     */
+    private static final int FIRST_PORT = 10_000;
+
     static PushLatency measure(EventLoopGroup loops, BenchmarkTarget target, int measured)
             throws Exception {
         return measure(loops, target, target, measured);
@@ -47,7 +52,7 @@ record PushLatency(double p50Millis, double p99Millis, int awaited, int arrived)
         connections.add(registrar);
         for (int round = 0; round < rounds; round++) {
             sentAt.set(round, System.nanoTime());
-            registrar.ask(EncodedRequests.register("push", "10.5.0.1", 8080, round));
+            registrar.ask(EncodedRequests.register("push", "10.5.0.1", FIRST_PORT + round, 0));
             TimeUnit.MILLISECONDS.sleep(ROUND_MILLIS);
         }
         TimeUnit.SECONDS.sleep(1);
@@ -66,9 +71,12 @@ record PushLatency(double p50Millis, double p99Millis, int awaited, int arrived)
      */
     private record Watch(AtomicLongArray sentAt, AtomicInteger next, Queue<Long> nanos) {
         void pushed(byte[] push) {
-            String version = ResponseBytes.quotedAfter(push, "\"v\":\"");
-            int round = version.isEmpty() ? -1 : Integer.parseInt(version);
             long now = System.nanoTime();
+            int round = sentAt.length() - 1;
+            while (round >= next.get()
+                    && !ResponseBytes.contains(push, "\"port\":" + (FIRST_PORT + round))) {
+                round--;
+            }
             while (next.get() <= round) {
                 nanos.add(now - sentAt.get(next.getAndIncrement()));
             }

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Result of one measurement window. */
-record Sample(double perSecond, double cpuMicros, long failures) {
+record Sample(double perSecond, double cpuMicros, double p50Millis) {
     /** Returns the median by CPU time, which depends least on other load on the machine. */
     static Sample median(List<Sample> samples) {
         return samples.stream()

@@ -1,8 +1,13 @@
 package dev.pharos.bench.load;
 
 import dev.pharos.bench.connection.EncodedRequests;
+import dev.pharos.bench.connection.GrpcLoadConnection;
+import dev.pharos.bench.connection.HttpLoadConnection;
+import dev.pharos.bench.connection.LoadConnection;
+import io.netty.channel.EventLoopGroup;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 
@@ -20,23 +25,79 @@ record Workload(
      */
     static final int HOSTS = 10;
 
+    private static final int HTTP_CONNECTIONS = 16;
+    private static final int GRPC_CONNECTIONS = 8;
+    private static final int GRPC_IN_FLIGHT = 4;
     private static final int SERVICES = 96;
     private static final int INSTANCES = 960;
     private static final String CONTENT = "0123456789".repeat(100);
 
+    /** Sets up the data at the first server, and measures the load over all of them. */
+    Sample measure(
+            EventLoopGroup loops, List<BenchmarkTarget> targets, int warmUpSeconds, int seconds)
+            throws Exception {
+        List<LoadConnection> owners = connect(loops, targets.subList(0, 1), grpc ? HOSTS : 1);
+        try {
+            for (int i = 0; i < before.size(); i++) {
+                owners.get(i % owners.size()).ask(before.get(i));
+            }
+            List<LoadConnection> connections =
+                    connect(loops, targets, grpc ? GRPC_CONNECTIONS : HTTP_CONNECTIONS);
+            int lanes = connections.size() * (grpc ? GRPC_IN_FLIGHT : 1);
+            try (ClosedLoop load =
+                    new ClosedLoop(
+                            connections,
+                            lanes,
+                            requests,
+                            targets.getFirst().bare() ? "" : expected)) {
+                TimeUnit.SECONDS.sleep(warmUpSeconds);
+                return load.window(seconds, targets.stream().map(BenchmarkTarget::pid).toList());
+            }
+        } finally {
+            owners.forEach(LoadConnection::close);
+        }
+    }
+
+    private List<LoadConnection> connect(
+            EventLoopGroup loops, List<BenchmarkTarget> targets, int count) throws Exception {
+        List<LoadConnection> connections = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            BenchmarkTarget target = targets.get(i % targets.size());
+            connections.add(
+                    grpc
+                            ? GrpcLoadConnection.open(loops, target.grpcPort(), _ -> {})
+                            : new HttpLoadConnection(loops, target.httpPort()));
+        }
+        return connections;
+    }
+
+    /** Returns registrations over gRPC that repeat themselves after the first round. */
+    static Workload grpcRegister() {
+        return new Workload(
+                "gRPC register",
+                true,
+                List.of(),
+                many(INSTANCES, Workload::registered),
+                EncodedRequests.SUCCESS);
+    }
+
     static List<Workload> all() {
-        String ok = "\"resultCode\":200";
+
         List<byte[]> none = List.of();
         return List.of(
-                new Workload(
-                        "gRPC register", true, none, many(INSTANCES, Workload::registered), ok),
+                grpcRegister(),
                 new Workload(
                         "gRPC query",
                         true,
                         hosts((s, h) -> EncodedRequests.register("gq-" + s, "10.2.0." + h, 80, 1)),
                         many(SERVICES, s -> EncodedRequests.query("gq-" + s)),
                         "\"ip\""),
-                new Workload("gRPC publish", true, none, many(INSTANCES, Workload::published), ok),
+                new Workload(
+                        "gRPC publish",
+                        true,
+                        none,
+                        many(INSTANCES, Workload::published),
+                        EncodedRequests.SUCCESS),
                 new Workload(
                         "gRPC get",
                         true,
@@ -93,7 +154,7 @@ record Workload(
         return "10.4." + k / 250 + "." + (k % 250 + 1);
     }
 
-    private static List<byte[]> many(int count, IntFunction<byte[]> request) {
+    static List<byte[]> many(int count, IntFunction<byte[]> request) {
         List<byte[]> all = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             all.add(request.apply(i));

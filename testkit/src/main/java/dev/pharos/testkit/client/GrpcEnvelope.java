@@ -42,7 +42,8 @@ public final class GrpcEnvelope {
         return payload.toByteArray();
     }
 
-    private static void field(ByteArrayOutputStream out, int number, byte[] value) {
+    /** Writes a protobuf field of bytes. */
+    public static void field(ByteArrayOutputStream out, int number, byte[] value) {
         out.write(number << 3 | 2);
         int left = value.length;
         while (left > 0x7f) {

@@ -1,0 +1,165 @@
+package dev.pharos.bench.load;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.bench.connection.EncodedRequests;
+import dev.pharos.bench.connection.GrpcLoadConnection;
+import dev.pharos.bench.connection.HttpLoadConnection;
+import dev.pharos.bench.connection.LoadConnection;
+import io.netty.channel.EventLoopGroup;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Three nodes with embedded storage and default settings. */
+final class PharosNodes implements ThreeMembers {
+    private static final int FIRST_PORT = 20_850;
+    private static final Pattern PEER = Pattern.compile("\\{[^{}]*\\}");
+    private static final Pattern PORT = Pattern.compile("\"ip\":\"[^\"]*:(\\d+)\"");
+    private static final Pattern TERM = Pattern.compile("\"term\":(\\d+)");
+
+    private final EventLoopGroup loops;
+    private final String script;
+    private final Path folder;
+    private final SortedMap<Integer, BenchmarkServers.Launch> nodes = new TreeMap<>();
+
+    /** Number of the leading node, from 0, and its term. */
+    record Leader(int node, long term) {}
+
+    PharosNodes(EventLoopGroup loops, String script, Path folder) {
+        this.loops = loops;
+        this.script = script;
+        this.folder = folder;
+    }
+
+    static int httpPort(int node) {
+        return FIRST_PORT + node;
+    }
+
+    static int grpcPort(int node) {
+        return httpPort(node) + 1000;
+    }
+
+    BenchmarkTarget target(int node) {
+        return new BenchmarkTarget(httpPort(node), launch(node).pid(), false);
+    }
+
+    private BenchmarkServers.Launch launch(int node) {
+        return Objects.requireNonNull(nodes.get(node), "a running node");
+    }
+
+    /** Starts the nodes that do not run, and waits until each accepts a publish. */
+    void startAll() throws IOException, InterruptedException {
+        for (int node = 0; node < SIZE; node++) {
+            if (!nodes.containsKey(node)) {
+                nodes.put(
+                        node,
+                        BenchmarkServers.Launch.of(
+                                command(node), folder.resolve("node" + node + ".log")));
+            }
+        }
+        for (int i = 0; i < SIZE; i++) {
+            int node = i;
+            launch(node).millisUntil(() -> publishes(node, "awaited", "x"));
+        }
+    }
+
+    private ProcessBuilder command(int node) {
+        String list =
+                IntStream.range(0, SIZE)
+                        .mapToObj(i -> "127.0.0.1:" + httpPort(i))
+                        .collect(Collectors.joining(","));
+        return new ProcessBuilder(
+                script,
+                "start",
+                "--data=" + folder.resolve("node" + node),
+                "--port=" + httpPort(node),
+                "--set=nacos.standalone=false",
+                "--set=nacos.member.list=" + list);
+    }
+
+    void kill(int node) {
+        launch(node).kill();
+        nodes.remove(node);
+    }
+
+    /** Kills all nodes at the same moment. */
+    void killAll() {
+        nodes.values().forEach(node -> node.process().destroyForcibly());
+        List.copyOf(nodes.keySet()).forEach(this::kill);
+    }
+
+    /** Tries to publish at a node, and returns whether that was acknowledged. */
+    boolean publishes(int node, String dataId, String content) {
+        return HttpLoadConnection.accepts(
+                loops, httpPort(node), EncodedRequests.httpPublish(dataId, content));
+    }
+
+    /** Waits until a node names a leader. */
+    Leader leader() throws InterruptedException {
+        for (int i = 0; ; i++) {
+            Optional<Leader> leader = leaderSeenBy(i % SIZE);
+            if (leader.isPresent()) {
+                return leader.get();
+            }
+            TimeUnit.MILLISECONDS.sleep(50);
+        }
+    }
+
+    private Optional<Leader> leaderSeenBy(int node) {
+        try (LoadConnection connection = new HttpLoadConnection(loops, httpPort(node))) {
+            String state = new String(connection.ask(EncodedRequests.httpRaftState()), UTF_8);
+            return PEER.matcher(state)
+                    .results()
+                    .map(MatchResult::group)
+                    .filter(peer -> peer.contains("\"state\":\"LEADER\""))
+                    .map(peer -> new Leader(number(PORT, peer) - FIRST_PORT, number(TERM, peer)))
+                    .findFirst();
+        } catch (Exception _) { // the node does not run
+            return Optional.empty();
+        }
+    }
+
+    private static int number(Pattern pattern, String text) {
+        return Integer.parseInt(pattern.matcher(text).results().findFirst().orElseThrow().group(1));
+    }
+
+    @Override
+    public String name() {
+        return "Pharos";
+    }
+
+    @Override
+    public List<Long> pids() {
+        return nodes.values().stream().map(BenchmarkServers.Launch::pid).toList();
+    }
+
+    @Override
+    public LoadConnection connect(int member) throws Exception {
+        return GrpcLoadConnection.open(loops, grpcPort(member), _ -> {});
+    }
+
+    @Override
+    public byte[] write(String key, String value) {
+        return EncodedRequests.publish(key, value);
+    }
+
+    @Override
+    public String success() {
+        return EncodedRequests.SUCCESS;
+    }
+
+    @Override
+    public void close() {
+        killAll();
+    }
+}

@@ -1,0 +1,145 @@
+package dev.pharos.bench.load;
+
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Restart storm: thousands of clients on three nodes, of which one is killed, and then all. Ends
+ * with 1 if a list lacked a live instance, or the leader changed while a majority ran. Run by
+ * {@code bench/storm}.
+ */
+public final class StormBenchmark {
+    private static final int CURRENT_SECONDS_MAX = 300;
+
+    /**
+     * Longer than the time for which nodes show the instances of clients that have not returned.
+     */
+    private static final int WATCH_SECONDS = 40;
+
+    /** Clients that start in each tenth of a second, before the storm. */
+    private static final int STARTING = 50;
+
+    private final PharosNodes nodes;
+    private final List<StormClient> clients = new ArrayList<>();
+    private boolean isSound = true;
+
+    private StormBenchmark(PharosNodes nodes) {
+        this.nodes = nodes;
+    }
+
+    /** Arguments: {@code SCRIPT FOLDER CLIENTS}. */
+    public static void main(String[] arguments) throws Exception {
+        EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+        int code = 1;
+        try (PharosNodes nodes = new PharosNodes(loops, arguments[0], Path.of(arguments[1]))) {
+            ResultPrinter.print("load average before: %s", List.of(ProcessStats.loadAverage()));
+            StormBenchmark benchmark = new StormBenchmark(nodes);
+            nodes.startAll();
+            benchmark.startClients(loops, Integer.parseInt(arguments[2]) / StormClient.INSTANCES);
+            benchmark.killFollower();
+            benchmark.killAll();
+            code = benchmark.isSound ? 0 : 1;
+        } catch (IllegalStateException e) {
+            System.err.println(e.getMessage());
+        }
+        System.exit(code); // the clients would reconnect forever
+    }
+
+    private void startClients(EventLoopGroup loops, int services) throws Exception {
+        for (int i = 0; i < services; i++) {
+            publish(0, StormClient.SHARED + "-" + i, "x".repeat(1_000));
+        }
+        publish(0, StormClient.SHARED, "start");
+        long begin = System.nanoTime();
+        for (int i = 0; i < services * StormClient.INSTANCES; i++) {
+            clients.add(new StormClient(loops, i, services));
+            Thread.startVirtualThread(clients.getLast());
+            if (i % STARTING == 0) {
+                TimeUnit.MILLISECONDS.sleep(100);
+            }
+        }
+        ResultPrinter.print(
+                "%d clients are current after %.1f s",
+                List.of(clients.size(), awaitCurrent("start", begin)));
+        TimeUnit.SECONDS.sleep(2); // pushes from the time when lists were growing
+        clients.forEach(StormClient::drainShortLists);
+    }
+
+    private void killFollower() throws Exception {
+        PharosNodes.Leader before = nodes.leader();
+        long begin = System.nanoTime();
+        nodes.kill((before.node() + 1) % ThreeMembers.SIZE);
+        measure("one follower killed", before.node(), begin);
+        nodes.startAll();
+        requireSameLeader(before);
+    }
+
+    private void killAll() throws Exception {
+        long begin = System.nanoTime();
+        nodes.killAll();
+        nodes.startAll();
+        PharosNodes.Leader elected = nodes.leader();
+        measure("all three killed and started", elected.node(), begin);
+        requireSameLeader(elected);
+    }
+
+    /** Changes the shared configuration, and reports when all clients have it and their lists. */
+    private void measure(String event, int node, long beginNanos) throws InterruptedException {
+        publish(node, StormClient.SHARED, event);
+        double seconds = awaitCurrent(event, beginNanos);
+        TimeUnit.SECONDS.sleep(WATCH_SECONDS - (long) seconds);
+        int shortLists = clients.stream().mapToInt(StormClient::drainShortLists).sum();
+        isSound &= shortLists == 0;
+        ResultPrinter.print(
+                "%s: all clients current after %.1f s; %d lists lacked an instance; highest"
+                        + " RSS %.0f MB",
+                List.of(
+                        event,
+                        seconds,
+                        shortLists,
+                        nodes.pids().stream()
+                                .mapToDouble(ProcessStats::peakMegabytes)
+                                .max()
+                                .orElseThrow()));
+    }
+
+    private void requireSameLeader(PharosNodes.Leader before) throws InterruptedException {
+        PharosNodes.Leader now = nodes.leader();
+        isSound &= now.equals(before);
+        ResultPrinter.print(
+                "  %s",
+                List.of(
+                        now.equals(before)
+                                ? "the leader stayed"
+                                : "the leader CHANGED: " + before + " to " + now));
+    }
+
+    private void publish(int node, String dataId, String content) throws InterruptedException {
+        while (!nodes.publishes(node, dataId, content)) {
+            TimeUnit.MILLISECONDS.sleep(100);
+        }
+    }
+
+    /** Returns the seconds from {@code beginNanos} until every client is current. */
+    private double awaitCurrent(String content, long beginNanos) throws InterruptedException {
+        while (true) {
+            List<StormClient> behind =
+                    clients.stream().filter(client -> !client.isCurrent(content)).toList();
+            double seconds = (System.nanoTime() - beginNanos) / 1e9;
+            if (behind.isEmpty()) {
+                return seconds;
+            }
+            if (seconds > CURRENT_SECONDS_MAX) {
+                throw new IllegalStateException(
+                        "%d clients are not current after %.0f s, such as %s"
+                                .formatted(behind.size(), seconds, behind.getFirst()));
+            }
+            TimeUnit.MILLISECONDS.sleep(200);
+        }
+    }
+}
