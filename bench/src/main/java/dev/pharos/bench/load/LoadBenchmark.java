@@ -19,7 +19,8 @@ import java.util.concurrent.TimeUnit;
 public final class LoadBenchmark {
     private static final int THREADS = 2;
     private static final int IDLE_SECONDS = 10;
-    private static final int WARM_UP_SECONDS = 10;
+    private static final int WARM_UP_WINDOW_SECONDS = 4;
+    private static final int WARM_UP_WINDOWS_MAX = 20;
 
     /** Time in which a node releases the memory that the load took. */
     private static final int REST_SECONDS = 30;
@@ -84,9 +85,7 @@ public final class LoadBenchmark {
     /** Otherwise the first server would be measured with a driver that is not compiled yet. */
     private void warmUpDriver(String script) throws Exception {
         BenchmarkServers.Started started = servers.node(script);
-        Sample _ =
-                Workload.grpcRegister()
-                        .measure(loops, List.of(started.target()), WARM_UP_SECONDS, 1);
+        warmUp(Workload.grpcRegister(), started.target());
         started.launch().end();
     }
 
@@ -180,11 +179,9 @@ public final class LoadBenchmark {
             throws Exception {
         List<Sample> ofOther = new ArrayList<>();
         List<Sample> ofNode = new ArrayList<>();
-        // Compilers count, so they get time to finish on both sides.
-        int warmUp = quick ? 3 : WARM_UP_SECONDS;
         int seconds = quick ? 2 : 3;
-        Sample _ = workload.measure(loops, List.of(other), warmUp, 1);
-        Sample _ = workload.measure(loops, List.of(node), warmUp, 1);
+        warmUp(workload, other);
+        warmUp(workload, node);
         for (int round = 0; round < (quick ? 1 : ROUNDS); round++) {
             ofOther.add(workload.measure(loops, List.of(other), 1, seconds));
             ofNode.add(workload.measure(loops, List.of(node), 1, seconds));
@@ -200,6 +197,18 @@ public final class LoadBenchmark {
                         b.cpuMicros(),
                         b.perSecond(),
                         b.cpuMicros() / a.cpuMicros()));
+    }
+
+    /** Compilers count, so the load goes on until it has not become cheaper for two windows. */
+    private void warmUp(Workload workload, BenchmarkTarget server) throws Exception {
+        double best = Double.MAX_VALUE;
+        int flat = 0;
+        for (int i = 0; flat < 2 && i < (quick ? 1 : WARM_UP_WINDOWS_MAX); i++) {
+            double now =
+                    workload.measure(loops, List.of(server), 0, WARM_UP_WINDOW_SECONDS).cpuMicros();
+            flat = now < 0.95 * best ? 0 : flat + 1;
+            best = Math.min(best, now);
+        }
     }
 
     private static void print(String format, List<Object> values) {

@@ -108,7 +108,7 @@ public final class SizeBenchmark {
                             each * CLIENTS,
                             SERVICE_INSTANCES,
                             perSecond,
-                            (ProcessStats.heapBytes(node.pid()) - before) / (each * CLIENTS),
+                            (ProcessStats.heapBytes(node.pid()) - before) / each / CLIENTS,
                             peak));
         }
     }
