@@ -454,16 +454,16 @@ public final class SettingKeys {
                     "30s",
                     "1s..1h",
                     "Time after a start for which instances from before the start stay visible"
-                            + " until their clients have reconnected. While clients keep returning, it"
-                            + " lasts up to ten times as long.");
+                            + " until their clients have reconnected. While clients keep returning,"
+                            + " it lasts up to ten times as long.");
     public static final SettingKey<Duration> AWAY_GRACE =
             SERVICES.duration(
                     "pharos.registry.failover-grace",
                     "30s",
                     "1s..1h",
                     "When a node fails, time for which instances of its gRPC clients stay visible"
-                            + " until the clients have reconnected to another node. While clients keep"
-                            + " returning, it lasts up to ten times as long.",
+                            + " until the clients have reconnected to another node. While clients"
+                            + " keep returning, it lasts up to ten times as long.",
                     "pharos.registry.away-grace");
     public static final SettingKey<Duration> INITIAL_STATE_TIMEOUT =
             SERVICES.duration(

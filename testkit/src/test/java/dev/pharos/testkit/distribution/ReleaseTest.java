@@ -49,7 +49,13 @@ final class ReleaseTest {
             shell(clone, pharos + "stop");
         }
 
-        shell(clone, pharos + "package");
+        // The nodes that record the class cache would not start if they looked for this database.
+        String database =
+                "SPRING_DATASOURCE_PLATFORM=mysql MYSQL_SERVICE_HOST=127.0.0.1"
+                        + " MYSQL_SERVICE_DB_NAME=nacos"
+                        + " MYSQL_SERVICE_PORT="
+                        + port;
+        shell(clone, database + " " + pharos + "package");
         String version = shell(clone, pharos + "--version");
         shell(temp, "rm -r path"); // or JUnit warns of each link that it deletes
         String name = version.replace("Pharos ", "pharos-server-");
