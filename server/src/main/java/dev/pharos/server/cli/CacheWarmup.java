@@ -12,6 +12,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -20,6 +21,8 @@ import org.slf4j.LoggerFactory;
  * command for users.
  */
 final class CacheWarmup {
+    private static final Logger LOG = LoggerFactory.getLogger(CacheWarmup.class);
+
     /** Rounds of each client, with the recorded node as the leader and again as a follower. */
     private static final int ROUNDS = 100;
 
@@ -49,15 +52,18 @@ final class CacheWarmup {
     public static void main(String[] arguments) throws Exception {
         List<Integer> ports = Stream.of(arguments).map(Integer::valueOf).toList();
         for (int leader : List.of(ports.getFirst(), ports.getLast())) {
-            node(ports.getFirst())
-                    .send(
+            NodeClient node = node(ports.getFirst());
+            NodeClient.Response moved =
+                    node.send(
                             "/v3/admin/core/cluster/leader",
                             Map.of(),
                             Map.of("to", LOOPBACK + ":" + leader));
+            if (!moved.isSuccess()) {
+                LOG.warn("the lead was not moved to port {}: {}", leader, moved.body());
+            }
             int refused = new CacheWarmup(ports).run(ROUNDS);
             if (refused > 0) {
-                LoggerFactory.getLogger(CacheWarmup.class)
-                        .warn("{} requests were refused", refused);
+                LOG.warn("{} requests were refused", refused);
             }
         }
     }
