@@ -46,7 +46,10 @@ public final class ClusterBenchmark {
             benchmark.measureStart();
             benchmark.measureIdle("after the start", isQuick ? 5 : 60);
             benchmark.measureWrites(isQuick);
-            benchmark.measureRegistrations(alone.node(arguments[0]));
+            BenchmarkServers.Started single = alone.node(arguments[0]);
+            benchmark.measureRegistrations(Workload.grpcRegister(), single.target());
+            benchmark.measureRegistrations(Workload.grpcChange(), single.target());
+            single.launch().end();
             benchmark.measurePushes();
             benchmark.measureIdle("after the load", isQuick ? 5 : 20);
             benchmark.measureRestart();
@@ -88,28 +91,19 @@ public final class ClusterBenchmark {
 
     private void measureWrites(boolean isQuick) throws Exception {
         // etcd first: it has nothing to compile, so the driver's own compilers finish meanwhile.
-        for (ThreeMembers cluster : clusters.reversed()) {
-            WriteComparison.measureColdMinute(
-                    cluster, cluster.equals(nodes) ? (isQuick ? 60 : 180) : 20);
+        for (ThreeMembers peer : clusters.subList(1, clusters.size())) {
+            WriteComparison.measureFirstLoad(peer, 1, 0);
         }
+        WriteComparison.measureFirstLoad(nodes, 3, isQuick ? 0 : 120);
         WriteComparison comparison = new WriteComparison(clusters);
         comparison.measureManyWriters();
         comparison.measureOneWriter();
-        for (ThreeMembers cluster : clusters) {
-            ResultPrinter.print(
-                    "%-6s highest RSS of a member: %.0f MB",
-                    List.of(
-                            cluster.name(),
-                            cluster.pids().stream()
-                                    .mapToDouble(ProcessStats::peakMegabytes)
-                                    .max()
-                                    .orElseThrow()));
-        }
+        ResultPrinter.print(
+                "Pharos highest RSS of a node: %.0f MB", List.of(nodes.peakMegabytes()));
     }
 
-    private void measureRegistrations(BenchmarkServers.Started alone) throws Exception {
-        Workload workload = Workload.grpcRegister();
-        List<BenchmarkTarget> one = List.of(alone.target());
+    private void measureRegistrations(Workload workload, BenchmarkTarget alone) throws Exception {
+        List<BenchmarkTarget> one = List.of(alone);
         List<BenchmarkTarget> three = List.of(nodes.target(0), nodes.target(1), nodes.target(2));
         Sample _ = workload.measure(loops, one, 10, 1);
         Sample _ = workload.measure(loops, three, 20, 1);
@@ -119,13 +113,12 @@ public final class ClusterBenchmark {
             ofOne.add(workload.measure(loops, one, 1, 3));
             ofThree.add(workload.measure(loops, three, 1, 3));
         }
-        alone.launch().end();
+
         double cluster = Sample.median(ofThree).cpuMicros();
         double single = Sample.median(ofOne).cpuMicros();
         ResultPrinter.print(
-                "gRPC registration, repeated: %.0f us CPU on three nodes = %.2f x the %.0f"
-                        + " us of one node",
-                List.of(cluster, cluster / single, single));
+                "%s: %.0f us CPU on three nodes = %.2f x the %.0f us of one node",
+                List.of(workload.name(), cluster, cluster / single, single));
     }
 
     /** Measures pushes of registrations made at another node than the subscriber's. */

@@ -116,7 +116,9 @@ public final class LoadBenchmark {
         }
         BenchmarkTarget other = new BenchmarkTarget(port, pid, false);
         measureIdle(other);
-        measureFirstRegistrations(other);
+        if (!ranBefore) {
+            measureFirstRegistrations(other);
+        }
         return other;
     }
 

@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 /** Three nodes with embedded storage and default settings. */
 final class PharosNodes implements ThreeMembers {
     private static final int FIRST_PORT = 20_850;
+    private static final int LEADER_ATTEMPTS_MAX = 1_200;
     private static final Pattern PEER = Pattern.compile("\\{[^{}]*\\}");
     private static final Pattern PORT = Pattern.compile("\"ip\":\"[^\"]*:(\\d+)\"");
     private static final Pattern TERM = Pattern.compile("\"term\":(\\d+)");
@@ -98,6 +99,10 @@ final class PharosNodes implements ThreeMembers {
         List.copyOf(nodes.keySet()).forEach(this::kill);
     }
 
+    double peakMegabytes() {
+        return pids().stream().mapToDouble(ProcessStats::peakMegabytes).max().orElseThrow();
+    }
+
     /** Tries to publish at a node, and returns whether that was acknowledged. */
     boolean publishes(int node, String dataId, String content) {
         return HttpLoadConnection.accepts(
@@ -106,13 +111,14 @@ final class PharosNodes implements ThreeMembers {
 
     /** Waits until a node names a leader. */
     Leader leader() throws InterruptedException {
-        for (int i = 0; ; i++) {
+        for (int i = 0; i < LEADER_ATTEMPTS_MAX; i++) {
             Optional<Leader> leader = leaderSeenBy(i % SIZE);
             if (leader.isPresent()) {
                 return leader.get();
             }
             TimeUnit.MILLISECONDS.sleep(50);
         }
+        throw new IllegalStateException("no node names a leader");
     }
 
     private Optional<Leader> leaderSeenBy(int node) {

@@ -11,7 +11,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 
-/** gRPC clients with an address each, whose instances stay until they are closed. */
+/**
+ * gRPC clients with an address and metadata of their own, whose instances stay until they are
+ * closed.
+ */
 record Providers(List<GrpcLoadConnection> connections) implements AutoCloseable {
     /** Clients that register at the same time. */
     private static final int CONCURRENT = 32;
@@ -50,7 +53,7 @@ record Providers(List<GrpcLoadConnection> connections) implements AutoCloseable 
                                                     names.apply(client, service),
                                                     ip(client),
                                                     80,
-                                                    0));
+                                                    client));
                         }
                         return null;
                     });

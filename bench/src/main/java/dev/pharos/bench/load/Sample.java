@@ -12,4 +12,16 @@ record Sample(double perSecond, double cpuMicros, double p50Millis) {
                 .toList()
                 .get(samples.size() / 2);
     }
+
+    /**
+     * Returns the result of windows of equal length as if they were one; the latency is their mean.
+     */
+    static Sample mean(List<Sample> samples) {
+        double perSecond = samples.stream().mapToDouble(Sample::perSecond).sum();
+        return new Sample(
+                perSecond / samples.size(),
+                samples.stream().mapToDouble(one -> one.cpuMicros * one.perSecond).sum()
+                        / perSecond,
+                samples.stream().mapToDouble(Sample::p50Millis).average().orElseThrow());
+    }
 }

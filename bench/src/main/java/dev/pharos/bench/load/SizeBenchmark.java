@@ -64,7 +64,7 @@ public final class SizeBenchmark {
                     cpu = ProcessStats.cpuSeconds(node.pid());
                     begin = System.nanoTime();
                 }
-                changing.require(EncodedRequests.register("long-0", Providers.ip(0), 80, round));
+                changing.require(EncodedRequests.register("long-0", Providers.ip(0), 80, -round));
                 awaitPushes(pushes);
             }
             ResultPrinter.print(

@@ -17,9 +17,10 @@ public final class StormBenchmark {
     private static final int CURRENT_SECONDS_MAX = 300;
 
     /**
-     * Longer than the time for which nodes show the instances of clients that have not returned.
+     * Nodes drop the instances of clients that have not returned after 30 s, or 10 s after the last
+     * return.
      */
-    private static final int WATCH_SECONDS = 40;
+    private static final int WATCH_SECONDS = 35;
 
     /** Clients that start in each tenth of a second, before the storm. */
     private static final int STARTING = 50;
@@ -76,7 +77,8 @@ public final class StormBenchmark {
         nodes.kill((before.node() + 1) % ThreeMembers.SIZE);
         measure("one follower killed", before.node(), begin);
         nodes.startAll();
-        requireSameLeader(before);
+        TimeUnit.SECONDS.sleep(WATCH_SECONDS / 2); // its return must shorten no list either
+        judge(before);
     }
 
     private void killAll() throws Exception {
@@ -85,42 +87,37 @@ public final class StormBenchmark {
         nodes.startAll();
         PharosNodes.Leader elected = nodes.leader();
         measure("all three killed and started", elected.node(), begin);
-        requireSameLeader(elected);
+        judge(elected);
     }
 
     /** Changes the shared configuration, and reports when all clients have it and their lists. */
     private void measure(String event, int node, long beginNanos) throws InterruptedException {
         publish(node, StormClient.SHARED, event);
         double seconds = awaitCurrent(event, beginNanos);
-        TimeUnit.SECONDS.sleep(WATCH_SECONDS - (long) seconds);
-        int shortLists = clients.stream().mapToInt(StormClient::drainShortLists).sum();
-        isSound &= shortLists == 0;
+        TimeUnit.SECONDS.sleep(Math.max(WATCH_SECONDS - (long) seconds, WATCH_SECONDS / 2));
         ResultPrinter.print(
-                "%s: all clients current after %.1f s; %d lists lacked an instance; highest"
-                        + " RSS %.0f MB",
-                List.of(
-                        event,
-                        seconds,
-                        shortLists,
-                        nodes.pids().stream()
-                                .mapToDouble(ProcessStats::peakMegabytes)
-                                .max()
-                                .orElseThrow()));
+                "%s: all clients current after %.1f s; highest RSS of a node %.0f MB",
+                List.of(event, seconds, nodes.peakMegabytes()));
     }
 
-    private void requireSameLeader(PharosNodes.Leader before) throws InterruptedException {
+    /** Reports whether lists were complete and the leader has stayed, since the last call. */
+    private void judge(PharosNodes.Leader before) throws InterruptedException {
+        int shortLists = clients.stream().mapToInt(StormClient::drainShortLists).sum();
         PharosNodes.Leader now = nodes.leader();
-        isSound &= now.equals(before);
+        isSound &= shortLists == 0 && now.equals(before);
         ResultPrinter.print(
-                "  %s",
+                "  %d lists lacked an instance; the leader %s",
                 List.of(
-                        now.equals(before)
-                                ? "the leader stayed"
-                                : "the leader CHANGED: " + before + " to " + now));
+                        shortLists,
+                        now.equals(before) ? "stayed" : "CHANGED: " + before + " to " + now));
     }
 
     private void publish(int node, String dataId, String content) throws InterruptedException {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(CURRENT_SECONDS_MAX);
         while (!nodes.publishes(node, dataId, content)) {
+            if (System.nanoTime() - end > 0) {
+                throw new IllegalStateException("node " + node + " accepts no publish");
+            }
             TimeUnit.MILLISECONDS.sleep(100);
         }
     }

@@ -81,11 +81,30 @@ record Workload(
                 EncodedRequests.SUCCESS);
     }
 
-    static List<Workload> all() {
+    /**
+     * Returns registrations over gRPC of which each changes the metadata, so all nodes hear of it.
+     */
+    static Workload grpcChange() {
+        return new Workload(
+                "gRPC change",
+                true,
+                List.of(),
+                many(
+                        2 * INSTANCES,
+                        k ->
+                                EncodedRequests.register(
+                                        "gc-" + k % INSTANCES,
+                                        "10.1.0.1",
+                                        8000,
+                                        1 + k / INSTANCES)),
+                EncodedRequests.SUCCESS);
+    }
 
+    static List<Workload> all() {
         List<byte[]> none = List.of();
         return List.of(
                 grpcRegister(),
+                grpcChange(),
                 new Workload(
                         "gRPC query",
                         true,

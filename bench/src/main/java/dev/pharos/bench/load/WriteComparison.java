@@ -18,23 +18,25 @@ record WriteComparison(List<ThreeMembers> clusters) {
     private static final int VERSIONS = 4;
 
     private static final int ROUNDS = 3;
-    private static final int ROUND_SECONDS = 4;
+    private static final int ROUND_SECONDS = 6;
     private static final int COLD_WINDOW_SECONDS = 20;
-    private static final int COLD_SECONDS = 60;
+
     private static final String CONTENT = "0123456789abcdef".repeat(64);
 
-    /** Measures the first minute of load on a cluster, and keeps the load up for so long in all. */
-    static void measureColdMinute(ThreeMembers cluster, int seconds) throws Exception {
+    /**
+     * Measures the first windows of load on a cluster, and keeps the load up for some more seconds.
+     */
+    static void measureFirstLoad(ThreeMembers cluster, int windows, int moreSeconds)
+            throws Exception {
         try (ClosedLoop load = load(cluster, 0, CONNECTIONS, WRITERS)) {
-            for (int from = 0;
-                    from < Math.min(seconds, COLD_SECONDS);
-                    from += COLD_WINDOW_SECONDS) {
+            for (int i = 0; i < windows; i++) {
+                int from = i * COLD_WINDOW_SECONDS;
                 print(
                         cluster,
                         "seconds %d to %d of load".formatted(from, from + COLD_WINDOW_SECONDS),
                         load.window(COLD_WINDOW_SECONDS, cluster.pids()));
             }
-            TimeUnit.SECONDS.sleep(seconds - COLD_SECONDS);
+            TimeUnit.SECONDS.sleep(moreSeconds);
         }
     }
 
@@ -68,7 +70,7 @@ record WriteComparison(List<ThreeMembers> clusters) {
         printRatio("mean of these", means);
     }
 
-    /** Returns the median round of each cluster. */
+    /** Returns the mean of each cluster, which includes its snapshots. */
     private List<Sample> inTurns(int firstMember, int connections, int writers) throws Exception {
         List<List<Sample>> rounds =
                 clusters.stream().<List<Sample>>map(_ -> new ArrayList<>()).toList();
@@ -80,7 +82,7 @@ record WriteComparison(List<ThreeMembers> clusters) {
                 }
             }
         }
-        return rounds.stream().map(Sample::median).toList();
+        return rounds.stream().map(Sample::mean).toList();
     }
 
     static ClosedLoop load(ThreeMembers cluster, int firstMember, int count, int writers)
