@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 final class ClientRegistration {
     /** Earlier than any time in a command. */
-    static final long NEVER = Long.MIN_VALUE / 2;
+    static final long NEVER = GracePeriod.NEVER;
 
     final boolean sendsHeartbeats;
     final long order;
@@ -26,6 +26,9 @@ final class ClientRegistration {
      * the client has to confirm it.
      */
     boolean unconfirmed;
+
+    /** Whether the connection has ended while its node ran. */
+    boolean disconnected;
 
     /** Whether the registration is kept but invisible. */
     boolean hidden;
@@ -76,6 +79,7 @@ final class ClientRegistration {
         ClientRegistration other =
                 new ClientRegistration(others, sendsHeartbeats, order, lastHeardMillis);
         other.unconfirmed = unconfirmed;
+        other.disconnected = disconnected;
         other.hidden = hidden;
         other.owned = owned;
         other.lastContactMillis = lastContactMillis;

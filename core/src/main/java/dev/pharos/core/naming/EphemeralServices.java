@@ -74,12 +74,6 @@ public final class EphemeralServices {
             return all.isEmpty();
         }
 
-        boolean isAtAny(ServiceName name, List<Instance> instances) {
-            var addresses = all.get(name);
-            return addresses != null
-                    && instances.stream().map(Instance::address).anyMatch(addresses::containsKey);
-        }
-
         void add(ServiceName name, ClientId client, List<Instance> instances) {
             var addresses = all.computeIfAbsent(name, _ -> new TreeMap<>());
             for (Instance instance : instances) {
@@ -200,12 +194,19 @@ public final class EphemeralServices {
         restoredUntilMillis = grace.endMillis(ClientRegistration.NEVER);
     }
 
-    /** Returns when a client of an ended connection has last registered again, at any node. */
+    /** Returns when a client of a lost node has last registered again, at any node. */
     public long lastReturnMillis() {
         return lastReturnMillis;
     }
 
-    private void noteReturn(long atMillis) {
+    /**
+     * Notes a return if these instances replace some whose connection was lost with its node. Other
+     * reconnects do not count: one client that flaps would keep every dead instance listed.
+     */
+    private void noteReturn(ServiceState service, List<Instance> instances, long atMillis) {
+        if (orphansAt(service, instances).allMatch(orphan -> orphan.disconnected)) {
+            return;
+        }
         lastReturnMillis = Math.max(lastReturnMillis, atMillis);
         if (atMillis < restoredUntilMillis) {
             restoredUntilMillis = restartGrace.endMillis(lastReturnMillis);
@@ -245,6 +246,7 @@ public final class EphemeralServices {
         ServiceState service = service(name);
         ClientRegistration adopted = of(registration, atMillis);
         adopted.unconfirmed = visibility.unconfirmed();
+        adopted.disconnected = visibility.disconnected();
         adopted.hidden = visibility.hidden();
         adopted.owned =
                 adopted.sendsHeartbeats
@@ -253,8 +255,8 @@ public final class EphemeralServices {
         find(name, registration.client())
                 .ifPresent(before -> adopted.lastContactMillis = before.lastContactMillis);
         publish(service, registration.client(), adopted);
-        if (!adopted.unconfirmed && orphans.isAtAny(name, adopted.instances)) {
-            noteReturn(atMillis);
+        if (!adopted.unconfirmed) {
+            noteReturn(service, adopted.instances, atMillis);
         }
     }
 
@@ -386,12 +388,12 @@ public final class EphemeralServices {
         registration.owned = !register.sendsHeartbeats() || ownedClients.test(register.client());
         publish(service, register.client(), registration);
         registrationListener.changed(service.name, register.client(), false);
+        noteReturn(service, register.instances(), register.atMillis());
         if (!orphans.isEmpty()
                 && removeOrphans(
                         service.name,
                         register.instances().stream().map(Instance::address).toList())) {
             registration.reconnectedMillis = register.atMillis();
-            noteReturn(register.atMillis());
         }
         return NamingOutcome.DONE;
     }
@@ -409,7 +411,17 @@ public final class EphemeralServices {
                 && !known.hidden
                 && known.instances.equals(register.instances())
                 && !service.isShared(known)
-                && !orphans.isAtAny(service.name, known.instances);
+                && orphansAt(service, known.instances).findAny().isEmpty();
+    }
+
+    private Stream<ClientRegistration> orphansAt(ServiceState service, List<Instance> instances) {
+        if (orphans.isEmpty()) {
+            return Stream.empty();
+        }
+        TreeSet<Instance.Address> addresses = new TreeSet<>();
+        instances.forEach(instance -> addresses.add(instance.address()));
+        return orphans.at(service.name, addresses).stream()
+                .flatMap(client -> Stream.ofNullable(service.ephemeral.get(client)));
     }
 
     /**
@@ -456,6 +468,7 @@ public final class EphemeralServices {
         }
         ClientRegistration remaining = registration.withInstances(registration.instances);
         remaining.unconfirmed = true;
+        remaining.disconnected = true;
         remaining.keptUntilMillis =
                 disconnect.atMillis() + (disconnect.moves() ? MOVE_MILLIS : RETURN_MILLIS);
         publish(service, disconnect.client(), remaining);

@@ -8,6 +8,9 @@ package dev.pharos.core.naming;
  * <p>Unit: milliseconds of one clock.
  */
 public record GracePeriod(long startMillis, long lengthMillis) {
+    /** Earlier than any time of the clock. */
+    public static final long NEVER = Long.MIN_VALUE / 2;
+
     /** It ends when no client has returned for this part of its length. */
     private static final int QUIET_DIVISOR = 3;
 

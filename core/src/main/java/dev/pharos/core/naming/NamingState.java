@@ -118,8 +118,10 @@ public final class NamingState {
      * @param unconfirmed whether a client that registers the same address takes it over
      * @param hidden whether it is kept but invisible
      * @param owned whether this node decides when it expires
+     * @param disconnected whether its node has seen the connection end
      */
-    public record RegistrationStatus(boolean unconfirmed, boolean hidden, boolean owned) {}
+    public record RegistrationStatus(
+            boolean unconfirmed, boolean hidden, boolean owned, boolean disconnected) {}
 
     /**
      * Heartbeats of an address. Unit: milliseconds of the commands' clock.

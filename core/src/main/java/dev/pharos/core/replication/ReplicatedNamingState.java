@@ -59,6 +59,9 @@ public final class ReplicatedNamingState {
     /** Addresses that one sweep removes at most; nobody sees them, so the others can wait. */
     private static final int REMOVED_MAX = 500;
 
+    /** Number of {@link #endedRun}, which no start has. */
+    private static final long ENDED_BOOT = 0;
+
     private final NamingState naming;
     private final ObservedRemoveMap map = new ObservedRemoveMap();
 
@@ -239,7 +242,7 @@ public final class ReplicatedNamingState {
                                                     entry.key().service(),
                                                     entry.value().registration(),
                                                     new NamingState.RegistrationStatus(
-                                                            true, false, true),
+                                                            true, false, true, false),
                                                     atMillis));
         }
     }
@@ -254,7 +257,7 @@ public final class ReplicatedNamingState {
      * any node takes it over.
      */
     private NodeIncarnation endedRun() {
-        return new NodeIncarnation(incarnation().node(), 0);
+        return new NodeIncarnation(incarnation().node(), ENDED_BOOT);
     }
 
     /** Returns the nodes that have registrations from connections. */
@@ -518,7 +521,8 @@ public final class ReplicatedNamingState {
                         new NamingState.RegistrationStatus(
                                 restored || home != Presence.PRESENT,
                                 value.gone() || home == Presence.HIDDEN,
-                                value.home().node().equals(incarnation().node())),
+                                value.home().node().equals(incarnation().node()),
+                                value.home().boot() == ENDED_BOOT),
                         atMillis);
     }
 

@@ -154,7 +154,7 @@ final class NamingStateTest {
                     .adoptRemote(
                             ORDERS,
                             state.ephemeral().findRegistration(ORDERS, address(each)).orElseThrow(),
-                            new NamingState.RegistrationStatus(false, false, true),
+                            new NamingState.RegistrationStatus(false, false, true, false),
                             0);
         }
         for (NamingState each : List.of(state, other)) {

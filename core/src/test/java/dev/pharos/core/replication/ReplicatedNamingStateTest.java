@@ -82,6 +82,14 @@ final class ReplicatedNamingStateTest {
         b.replicatedNamingState.applyInOrder(a.register(TWO, "x").replicatedNamingState.drain(), 7);
 
         assertThat(b.state.ephemeral().lastReturnMillis()).isEqualTo(7);
+
+        a.replicatedNamingState.apply(new Disconnect(TWO, 0));
+        a.sendWritesTo(b);
+        a.register(ClientId.connection("flapping"), "x");
+        b.replicatedNamingState.applyInOrder(a.replicatedNamingState.drain(), 9);
+        assertThat(b.state.ephemeral().lastReturnMillis())
+                .as("after a mere reconnect")
+                .isEqualTo(7);
     }
 
     @Test

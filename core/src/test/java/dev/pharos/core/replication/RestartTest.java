@@ -61,6 +61,20 @@ final class RestartTest {
     }
 
     @Test
+    void waitsNoLongerForAClientThatFlaps() {
+        restart(published(OLD, "dead", "flapping"));
+
+        for (long at = START; at < START + GRACE; at += 5_000) {
+            ClientId connection = ClientId.connection("at" + at);
+            after.apply(published(at, connection, "flapping"));
+            after.apply(new Disconnect(connection, at + 1_000));
+        }
+        after.apply(new Sweep(START + GRACE));
+
+        assertThat(ips()).containsExactly("flapping");
+    }
+
+    @Test
     void waitsNoLongerForClientsThatAreNew() {
         restart(published(OLD, "a"));
 

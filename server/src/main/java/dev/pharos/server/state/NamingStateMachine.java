@@ -654,8 +654,8 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
             Optional<ServiceView> before = find(name).map(EncodedValue::value);
             if (before.isPresent()
                     && change.getValue().filter(before.get()::isKnownSame).isPresent()) {
-                continue; // as when a client returns with a new connection: subscribers need no
-                // push
+                // As when a client returns on a new connection: subscribers need no push.
+                continue;
             }
             views.set(name, view);
             if (announcing) {

@@ -13,6 +13,7 @@ import java.util.random.RandomGenerator;
 public final class ManualRuntime implements NodeRuntime {
     private final List<Due> timers = new ArrayList<>();
     private final Random random = new Random(1);
+    private Executor loops = Runnable::run;
     private long nanos;
     private long clockAheadMillis;
 
@@ -35,7 +36,16 @@ public final class ManualRuntime implements NodeRuntime {
 
     @Override
     public Executor loop(String name) {
-        return Runnable::run;
+        return task -> loops.execute(task);
+    }
+
+    /** Runs some work while all loops are busy, and afterwards the tasks that it has given them. */
+    void whileLoopsAreBusy(Runnable work) {
+        List<Runnable> queued = new ArrayList<>();
+        loops = queued::add;
+        work.run();
+        loops = Runnable::run;
+        queued.forEach(Runnable::run);
     }
 
     @Override

@@ -386,6 +386,17 @@ final class PushDispatcherTest {
     }
 
     @Test
+    void pushesAConfigurationWhoseListenerStillWaitsForTheLoop() {
+        runtime.whileLoopsAreBusy(
+                () -> {
+                    dispatcher.watch(KEY, probe);
+                    dispatcher.changed(KEY);
+                });
+
+        assertThat(probe.received).hasSize(1);
+    }
+
+    @Test
     void listsSubscribers() {
         dispatcher.subscribe(ORDERS, "", probe, PushDispatcherTest::nothing);
         assertThat(dispatcher.subscriptions(ORDERS).toCompletableFuture().join())

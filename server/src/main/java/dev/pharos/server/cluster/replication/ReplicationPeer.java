@@ -29,7 +29,7 @@ final class ReplicationPeer {
     long memberMillis = Long.MIN_VALUE / 2;
 
     /** Time when a client has last returned while the clients of this node were visible. */
-    private long lastReturnMillis = Long.MIN_VALUE / 2;
+    private long lastReturnMillis = GracePeriod.NEVER;
 
     private boolean isConnected;
     private long boot;

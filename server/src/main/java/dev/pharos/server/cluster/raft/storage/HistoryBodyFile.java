@@ -269,6 +269,9 @@ final class HistoryBodyFile {
                     int lastLength =
                             HistoryBodyRecord.length(
                                     read(old, lastAt, HistoryBodyRecord.FRAME_BYTES));
+                    if (lastLength < 0) {
+                        throw new IOException("no record begins at byte " + lastAt);
+                    }
                     ByteBuffer run =
                             read(
                                     old,
