@@ -14,7 +14,10 @@ if [ ! -f "$lib/built" ] || [ -n "$(find "$top/bench/pom.xml" "$top/bench/src" \
         dependency:copy-dependencies -DincludeScope=runtime "-DoutputDirectory=$lib"
     touch "$lib/built"
 fi
+# Nodes have no login for clients, so they listen on loopback alone.
+export SERVER_ADDRESS=127.0.0.1
 # The first start builds the node, so that the build time is not part of any measurement.
+echo "preparing a node, which takes minutes if its sources have changed ..."
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 trap 'exit 130' INT TERM

@@ -53,6 +53,11 @@ public final class LoadBenchmark {
             BaselineServers.start(loops, Integer.parseInt(words.get(1)));
             return;
         }
+        List<String> names = Workload.all().stream().map(Workload::name).toList();
+        if (names.stream().noneMatch(name -> name.contains(words.get(4)))) {
+            System.err.println("no operation has '" + words.get(4) + "' in its name: " + names);
+            System.exit(2);
+        }
         try (BenchmarkServers servers = new BenchmarkServers(loops, Path.of(words.get(1)))) {
             boolean quick = Boolean.parseBoolean(words.get(2));
             new LoadBenchmark(loops, servers, quick, words.get(4))

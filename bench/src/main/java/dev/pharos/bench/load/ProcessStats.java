@@ -38,7 +38,7 @@ final class ProcessStats {
     }
 
     static String loadAverage() {
-        return read(Path.of("/proc/loadavg")).strip();
+        return read(Path.of("/proc/loadavg")).split(" ", -1)[0];
     }
 
     /** Returns the uptime of the machine at which a process began. */

@@ -68,7 +68,7 @@ public final class SizeBenchmark {
                 awaitPushes(pushes);
             }
             ResultPrinter.print(
-                    "push of %d instances to %d subscribers: %.2f ms CPU for each, %.0f ms"
+                    "push of %d instances to %d subscribers: %.2f ms CPU a push, %.0f ms"
                             + " until all have it",
                     List.of(
                             LIST_INSTANCES,

@@ -65,7 +65,7 @@ public final class StormBenchmark {
             }
         }
         ResultPrinter.print(
-                "%d clients are current after %.1f s",
+                "%d clients are current (registered, all lists and contents) after %.1f s",
                 List.of(clients.size(), awaitCurrent("start", begin)));
         TimeUnit.SECONDS.sleep(2); // pushes from the time when lists were growing
         clients.forEach(StormClient::drainShortLists);
