@@ -1,6 +1,6 @@
 package dev.pharos.core.memory;
 
-import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Cache that lets equal immutable values be one object, such as the metadata that many instances
@@ -11,17 +11,22 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 public final class SharedValues<T> {
     private static final int SIZE = 1 << 12;
 
-    private final AtomicReferenceArray<T> known = new AtomicReferenceArray<>(SIZE);
+    /**
+     * Without a lock: a thread may see an older value, but never half of one, as its fields are
+     * final.
+     */
+    private final @Nullable Object[] known = new @Nullable Object[SIZE];
 
     /** Returns an equal value that was seen before, or else this one. */
     public T share(T value) {
         int hash = value.hashCode();
         int place = (hash ^ hash >>> 16) & SIZE - 1;
-        T earlier = known.getAcquire(place);
-        if (value.equals(earlier)) {
+        @SuppressWarnings("unchecked") // only this method stores values
+        T earlier = (T) known[place];
+        if (earlier != null && earlier.equals(value)) {
             return earlier;
         }
-        known.setRelease(place, value);
+        known[place] = value;
         return value;
     }
 }

@@ -6,6 +6,7 @@ import dev.pharos.core.memory.SharedValues;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -20,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 final class InstanceMetadata extends AbstractMap<String, String> {
     private static final long SHARED_BYTES_MAX = 1 << 10;
     private static final SharedValues<InstanceMetadata> SHARED = new SharedValues<>();
-    private static final InstanceMetadata NONE = new InstanceMetadata(new String[0], new String[0]);
 
     private final String[] keys;
     private final String[] values;
@@ -30,12 +30,12 @@ final class InstanceMetadata extends AbstractMap<String, String> {
         this.values = values;
     }
 
-    static InstanceMetadata copyOf(Map<String, String> map) {
+    static Map<String, String> copyOf(Map<String, String> map) {
         if (map instanceof InstanceMetadata same) {
             return same;
         }
         if (map.isEmpty()) {
-            return NONE;
+            return Collections.emptyMap();
         }
         String[] keys = map.keySet().toArray(new String[0]);
         Arrays.sort(keys);

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli;
 
+import dev.pharos.server.api.grpc.WarmupConnection;
 import dev.pharos.server.cli.client.NodeClient;
 import java.io.IOException;
 import java.util.List;
@@ -27,6 +28,7 @@ final class CacheWarmup {
     private static final int ROUNDS = 100;
 
     private static final int CLIENTS = 8;
+    private static final int GRPC_OFFSET = 1000;
     private static final int NAMES = 50;
 
     /** Rounds after which a client leaves and another one comes. */
@@ -90,7 +92,7 @@ final class CacheWarmup {
     private void runClient(int client, int rounds) throws IOException {
         int port = ports.get(client < ports.size() ? client : 0);
         for (int first = 0; first < rounds; first += CONNECTION_ROUNDS) {
-            try (WarmupConnection connection = new WarmupConnection(port)) {
+            try (WarmupConnection connection = new WarmupConnection(port + GRPC_OFFSET)) {
                 for (int round = first; round < first + CONNECTION_ROUNDS; round++) {
                     String name = "exercise-" + (client + round) % NAMES;
                     useNaming(connection, name, client);

@@ -89,7 +89,7 @@ final class ArchitectureTest {
         checkLayers(
                 CORE,
                 layer(MEMORY),
-                layer(MODEL),
+                layer(MODEL).mayUse(MEMORY),
                 layer(COMMAND).mayUse(MODEL),
                 layer(CONFIG).mayUse(COMMAND, MEMORY, MODEL),
                 layer(ACCESS).mayUse(COMMAND, CONFIG, MEMORY, MODEL),

@@ -60,13 +60,9 @@ public final class GrpcServer implements AutoCloseable {
     private static final Logger GRPC_LOG = Logger.getLogger("io.grpc.netty");
 
     private static final PayloadMarshaller MARSHALLER = new PayloadMarshaller();
-
-    /** Method for the requests of a client. */
-    public static final MethodDescriptor<Payload, Payload> REQUEST =
+    static final MethodDescriptor<Payload, Payload> REQUEST =
             method(MethodType.UNARY, "Request", "request");
-
-    /** Method for its set-up, and for pushes to it. */
-    public static final MethodDescriptor<Payload, Payload> STREAM =
+    static final MethodDescriptor<Payload, Payload> STREAM =
             method(MethodType.BIDI_STREAMING, "BiRequestStream", "requestBiStream");
 
     /**

@@ -1,10 +1,7 @@
-package dev.pharos.server.cli;
+package dev.pharos.server.api.grpc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.pharos.server.api.grpc.GrpcServer;
-import dev.pharos.server.api.grpc.Payload;
-import dev.pharos.server.api.json.Json;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -15,26 +12,23 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * Connection of {@link CacheWarmup} over gRPC, which acknowledges pushes as a client of 2.x does.
+ * Connection for the recording of the AOT cache, which acknowledges pushes as a client of 2.x does.
  */
-final class WarmupConnection implements AutoCloseable {
-    private static final int GRPC_PORT_OFFSET = 1000;
+public final class WarmupConnection implements AutoCloseable {
+    private static final Pattern REQUEST_ID = Pattern.compile("\"requestId\":\"(\\w*)\"");
     private static final long TIMEOUT_SECONDS = 30;
 
     private final ManagedChannel channel;
 
-    /**
-     * Connects to the node with this HTTP port on loopback, and waits until it has accepted the
-     * set-up.
-     */
-    WarmupConnection(int httpPort) {
+    /** Connects to this port on loopback, and waits until it has accepted the set-up. */
+    public WarmupConnection(int grpcPort) {
         channel =
                 NettyChannelBuilder.forAddress(
-                                new InetSocketAddress(
-                                        InetAddress.getLoopbackAddress(),
-                                        httpPort + GRPC_PORT_OFFSET))
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), grpcPort))
                         .usePlaintext()
                         .directExecutor()
                         .build();
@@ -47,7 +41,8 @@ final class WarmupConnection implements AutoCloseable {
                     @Override
                     public void onMessage(Payload push) {
                         if (!setUp.complete(push)) {
-                            String id = Json.parse(push.json()).text("requestId", "");
+                            Matcher found = REQUEST_ID.matcher(new String(push.json(), UTF_8));
+                            String id = found.find() ? found.group(1) : "";
                             stream.sendMessage(
                                     payload(
                                             push.type().replace("Request", "Response"),
@@ -70,7 +65,7 @@ final class WarmupConnection implements AutoCloseable {
      *
      * @param members JSON members, each after a comma, with single quotes for double ones
      */
-    boolean ask(String type, String members) {
+    public boolean ask(String type, String members) {
         CompletableFuture<Boolean> succeeded = new CompletableFuture<>();
         ClientCall<Payload, Payload> call =
                 channel.newCall(GrpcServer.REQUEST, CallOptions.DEFAULT);
