@@ -181,6 +181,7 @@ final class CommitHandlerContract {
     /** Lets a command on another thread occupy the state machine until the runtime is released. */
     private void holdWriter(Supplier<CompletionStage<?>> command) {
         runtime.includeWriter(naming);
+        runtime.includeWriter(dispatcher, KEY);
         runtime.hold();
         var _ = CompletableFuture.supplyAsync(command, runtime.tasks());
         await().until(runtime::isHeld);

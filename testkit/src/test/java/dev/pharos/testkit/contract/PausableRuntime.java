@@ -1,6 +1,8 @@
 package dev.pharos.testkit.contract;
 
+import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.NamingStateMachine;
 import java.time.Duration;
@@ -30,6 +32,11 @@ public final class PausableRuntime implements NodeRuntime, AutoCloseable {
      */
     void includeWriter(NamingStateMachine naming) {
         naming.onChange(_ -> pass());
+    }
+
+    /** As above, for the writer of configurations when it changes this one. */
+    void includeWriter(PushDispatcher dispatcher, ConfigKey key) {
+        dispatcher.watch(key, new RecordingPushChannel());
     }
 
     public boolean isHeld() {

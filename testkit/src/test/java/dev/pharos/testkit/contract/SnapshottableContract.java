@@ -55,6 +55,7 @@ final class SnapshottableContract {
 
     @Test
     void containsExactlyTheCommandsCommittedBefore() throws Exception {
+        runtime.includeWriter(state.dispatcher(), StateFixture.key(0));
         runtime.hold();
         var _ =
                 CompletableFuture.supplyAsync(
