@@ -29,12 +29,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * The web console: its sources are checked, and a Chromium uses it at nodes of the distribution.
  * The steps in the browser are in {@code console/tests}.
  */
 @Execution(ExecutionMode.CONCURRENT)
+// Chromium fails its open requests when a network interface of the machine comes or goes.
+@ResourceLock(value = "cut cables", mode = ResourceAccessMode.READ)
 @Order(1)
 final class ConsoleTest {
     private static final Path CONSOLE = Repository.top().resolve("console");
