@@ -33,6 +33,7 @@ public final class LoadBenchmark {
     private final BenchmarkServers servers;
     private final boolean quick;
     private final String only;
+    private final List<Providers> firstClients = new ArrayList<>();
 
     private LoadBenchmark(
             EventLoopGroup loops, BenchmarkServers servers, boolean quick, String only) {
@@ -84,6 +85,7 @@ public final class LoadBenchmark {
         if (!other.bare()) {
             measureAfterLoad(name(other), other);
         }
+        firstClients.forEach(Providers::close);
         print("load average after: %s", List.of(ProcessStats.loadAverage()));
     }
 
@@ -163,13 +165,14 @@ public final class LoadBenchmark {
      * Measures the first load that a server gets: new services, from clients that all come at once.
      */
     private void measureFirstRegistrations(BenchmarkTarget server) throws Exception {
-        try (Providers providers = Providers.connect(loops, server, FIRST_CLIENTS)) {
-            print(
-                    "first %d registrations: %.0f a second",
-                    List.of(
-                            FIRST_CLIENTS * FIRST_SERVICES,
-                            providers.register("first-", FIRST_SERVICES)));
-        }
+        // They stay connected, or a server would clean up their services during later measurements.
+        Providers providers = Providers.connect(loops, server, FIRST_CLIENTS);
+        firstClients.add(providers);
+        print(
+                "first %d registrations: %.0f a second",
+                List.of(
+                        FIRST_CLIENTS * FIRST_SERVICES,
+                        providers.register("first-", FIRST_SERVICES)));
     }
 
     private static void measureIdle(BenchmarkTarget node) throws InterruptedException {
