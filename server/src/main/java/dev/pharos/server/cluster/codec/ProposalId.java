@@ -9,6 +9,6 @@ package dev.pharos.server.cluster.codec;
  * @param number of the entry among those of that process
  */
 public record ProposalId(long boot, long number) {
-    /** For entries written before this identification existed. */
+    /** For entries that no caller waits for, and those of version 1. */
     public static final ProposalId NONE = new ProposalId(0, 0);
 }

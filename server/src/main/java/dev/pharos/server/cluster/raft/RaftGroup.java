@@ -115,7 +115,25 @@ final class RaftGroup implements ConsensusGroup {
                     }
                 };
         runtime.tasks().execute(() -> change.in(member.get(), node.value(), done));
+        appendUntilDone(reply);
         return reply;
+    }
+
+    /**
+     * Appends an empty entry in each election timeout until a change is done. The library notices
+     * that a node has caught up only when it answers an entry. It can miss the last answer, and in
+     * an idle group it would then wait forever.
+     */
+    private void appendUntilDone(CompletableFuture<Void> change) {
+        runtime.after(
+                settings.electionTimeout(),
+                runtime.tasks(),
+                () -> {
+                    if (!change.isDone() && leaderTracker.leads()) {
+                        leaderTracker.leader().ifPresent(own -> log.appendEmpty(own.term()));
+                        appendUntilDone(change);
+                    }
+                });
     }
 
     private static FaultException refused(NodeId node, String outcome, String reason) {

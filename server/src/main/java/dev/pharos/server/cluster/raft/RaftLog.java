@@ -8,6 +8,8 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.ConsensusGroup;
 import dev.pharos.server.cluster.NoLeaderReason;
+import dev.pharos.server.cluster.codec.CommandBatchCodec;
+import dev.pharos.server.cluster.codec.ProposalId;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.DiskSpaceGuard.WatchedFolder;
 import dev.pharos.server.cluster.raft.storage.BackupFile;
@@ -469,6 +471,11 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         } else {
             propose(entry, term, done);
         }
+    }
+
+    /** Proposes an entry without commands, for which nobody waits. */
+    void appendEmpty(long term) {
+        proposeForwarded(CommandBatchCodec.entry(ProposalId.NONE, List.of()), term, _ -> {});
     }
 
     private void propose(ByteBuffer entry, long term, Consumer<ProposalResult> done) {

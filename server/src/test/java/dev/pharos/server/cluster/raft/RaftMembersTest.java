@@ -120,6 +120,24 @@ final class RaftMembersTest {
         assertThat(first.log().group().members()).containsExactly(group.id(0), group.id(1));
     }
 
+    /** Such entries are appended while a change of members lasts. */
+    @Test
+    void appliesAnEmptyEntryWithoutEffect() throws Exception {
+        group = ThreeMembersInProcess.started(folder, EACH_TEN);
+        await().until(
+                        () -> {
+                            var leader = group.member(group.leader());
+                            leader.log().appendEmpty(leader.term());
+                            return group.running().stream()
+                                    .allMatch(one -> one.log().lastAppliedIndex() > 0);
+                        });
+
+        ThreeMembersInProcess.RunningMember member = group.member(group.follower());
+        answer(member.log().append(remove("after")));
+
+        assertThat(member.recordingState().applied()).containsExactly("after");
+    }
+
     private List<String> writeUntil(AtomicBoolean end) {
         List<String> written = new ArrayList<>();
         while (!end.get()) {
