@@ -56,9 +56,10 @@ public final class StormBenchmark {
             publish(0, StormClient.SHARED + "-" + i, "x".repeat(1_000));
         }
         publish(0, StormClient.SHARED, "start");
+        StormConnector connector = new StormConnector(loops);
         long begin = System.nanoTime();
         for (int i = 0; i < services * StormClient.INSTANCES; i++) {
-            clients.add(new StormClient(loops, i, services));
+            clients.add(new StormClient(connector, i, services));
             Thread.startVirtualThread(clients.getLast());
             if (i % STARTING == 0) {
                 TimeUnit.MILLISECONDS.sleep(100);

@@ -3,7 +3,6 @@ package dev.pharos.bench.load;
 import dev.pharos.bench.connection.EncodedRequests;
 import dev.pharos.bench.connection.GrpcLoadConnection;
 import dev.pharos.bench.connection.ResponseBytes;
-import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,7 +29,7 @@ final class StormClient implements Runnable {
     private static final long PAUSE_STEP_MILLIS = 100;
     private static final int PAUSE_STEPS_MAX = 50;
 
-    private final EventLoopGroup loops;
+    private final StormConnector connector;
     private final int number;
     private final int services;
     private final Semaphore events = new Semaphore(0);
@@ -43,8 +42,8 @@ final class StormClient implements Runnable {
 
     private record KnownList(long refMillis, boolean isComplete) {}
 
-    StormClient(EventLoopGroup loops, int number, int services) {
-        this.loops = loops;
+    StormClient(StormConnector connector, int number, int services) {
+        this.connector = connector;
         this.number = number;
         this.services = services;
         md5ByDataId.put(SHARED, "");
@@ -86,8 +85,7 @@ final class StormClient implements Runnable {
     public void run() {
         for (int node = number; ; node++) {
             try (GrpcLoadConnection connection =
-                    GrpcLoadConnection.open(
-                            loops, PharosNodes.grpcPort(node % ThreeMembers.SIZE), this::pushed)) {
+                    connector.connect(node % ThreeMembers.SIZE, this::pushed)) {
                 serve(connection);
             } catch (Exception _) { // the node is gone, or not ready
                 LockSupport.parkNanos(

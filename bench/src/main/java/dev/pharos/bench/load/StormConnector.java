@@ -1,0 +1,31 @@
+package dev.pharos.bench.load;
+
+import dev.pharos.bench.connection.GrpcLoadConnection;
+import io.netty.channel.EventLoopGroup;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+
+/**
+ * Opens the connections of a storm, a limited number at a time. All clients share one event loop;
+ * with all handshakes in its queue, each would time out there and begin again, and for a minute no
+ * client would reach a node. Thread: any.
+ */
+final class StormConnector {
+    private static final int HANDSHAKES_MAX = 1_000;
+
+    private final EventLoopGroup loops;
+    private final Semaphore handshakes = new Semaphore(HANDSHAKES_MAX, true);
+
+    StormConnector(EventLoopGroup loops) {
+        this.loops = loops;
+    }
+
+    GrpcLoadConnection connect(int node, Consumer<byte[]> pushes) throws Exception {
+        handshakes.acquire();
+        try {
+            return GrpcLoadConnection.open(loops, PharosNodes.grpcPort(node), pushes);
+        } finally {
+            handshakes.release();
+        }
+    }
+}
