@@ -3,6 +3,7 @@ package dev.pharos.server.cluster.raft;
 import static dev.pharos.server.cluster.raft.RecordingState.remove;
 import static dev.pharos.server.cluster.raft.ReplyAssertions.answer;
 import static dev.pharos.server.cluster.raft.ReplyAssertions.fault;
+import static dev.pharos.server.cluster.raft.ReplyAssertions.insist;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -70,7 +71,7 @@ final class RaftGroupTest {
             answer(reply);
         }
         for (ThreeMembersInProcess.RunningMember member : group.running()) {
-            answer(member.log().barrier());
+            insist(member.log()::barrier);
             assertThat(member.recordingState().applied()).hasSize(900).doesNotHaveDuplicates();
         }
         assertThat(group.member(0).recordingState().applied())
@@ -98,7 +99,7 @@ final class RaftGroupTest {
         ThreeMembersInProcess.RunningMember follower = group.member(group.follower());
         for (int i = 0; i < 20; i++) {
             answer(leader.log().append(remove("n" + i)));
-            answer(follower.log().barrier());
+            insist(follower.log()::barrier);
             assertThat(follower.recordingState().applied()).contains("n" + i);
         }
     }
@@ -128,7 +129,7 @@ final class RaftGroupTest {
         int first = group.leader();
         answer(group.member(first).log().append(remove("before")));
         for (ThreeMembersInProcess.RunningMember member : group.running()) {
-            answer(member.log().barrier());
+            insist(member.log()::barrier);
         }
         group.kill(first);
         int second = group.leader();
@@ -166,7 +167,7 @@ final class RaftGroupTest {
         group.hub().heal();
         answer(alone); // known to be lost with the old term, so it is sent again
         for (ThreeMembersInProcess.RunningMember member : group.running()) {
-            answer(member.log().barrier());
+            insist(member.log()::barrier);
             assertThat(member.recordingState().applied())
                     .containsExactly("before", "elsewhere", "alone");
         }

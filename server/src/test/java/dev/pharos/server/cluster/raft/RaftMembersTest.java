@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.raft;
 
 import static dev.pharos.server.cluster.raft.RecordingState.remove;
 import static dev.pharos.server.cluster.raft.ReplyAssertions.answer;
+import static dev.pharos.server.cluster.raft.ReplyAssertions.insist;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
@@ -75,7 +76,7 @@ final class RaftMembersTest {
         grown.set(true);
         List<String> written = writing.get(5, TimeUnit.MINUTES);
         for (ThreeMembersInProcess.RunningMember member : group.running()) {
-            answer(member.log().barrier());
+            insist(member.log()::barrier);
             assertThat(member.recordingState().applied()).isEqualTo(written);
             await().untilAsserted(() -> assertThat(member.log().group().members()).hasSize(3));
         }
@@ -88,7 +89,7 @@ final class RaftMembersTest {
 
     @Test
     void transfersLeadershipToTheChosenMember() throws Exception {
-        group.addMembers();
+        group = ThreeMembersInProcess.steady(folder, EACH_TEN);
         int from = group.leader();
         int to = (from + 1) % 3;
         RaftLog leader = group.member(from).log();
@@ -265,7 +266,7 @@ final class RaftMembersTest {
 
     @Test
     void formsAMajorityWithoutARemovedMember() throws Exception {
-        group = ThreeMembersInProcess.started(folder, EACH_TEN);
+        group = ThreeMembersInProcess.steady(folder, EACH_TEN);
         int leader = group.leader();
         int out = group.follower();
         group.change(raft -> raft.remove(group.id(out)));
@@ -280,7 +281,7 @@ final class RaftMembersTest {
 
     @Test
     void refusesChangesOnFollowersAndOfUnreachableNodes() throws Exception {
-        group = ThreeMembersInProcess.started(folder, EACH_TEN);
+        group = ThreeMembersInProcess.steady(folder, EACH_TEN);
         ThreeMembersInProcess.RunningMember leader = group.member(group.leader());
         ThreeMembersInProcess.RunningMember follower = group.member(group.follower());
         NodeId nobody = new NodeId("nobody");
@@ -293,7 +294,7 @@ final class RaftMembersTest {
 
     @Test
     void transfersLeadershipOnACleanStop() throws Exception {
-        group = ThreeMembersInProcess.started(folder, EACH_TEN);
+        group = ThreeMembersInProcess.steady(folder, EACH_TEN);
         int leader = group.leader();
         int other = group.follower();
         long term = group.member(leader).term();
@@ -302,7 +303,7 @@ final class RaftMembersTest {
         answer(last);
         int next = group.leader();
         answer(group.member(other).log().append(remove("next")));
-        answer(group.member(next).log().barrier());
+        insist(group.member(next).log()::barrier);
         assertThat(group.member(next).recordingState().applied()).containsExactly("last", "next");
         assertThat(group.member(next).term()).isGreaterThan(term);
     }

@@ -21,14 +21,15 @@ public final class ReplyAssertions {
     }
 
     /**
-     * Repeats a change until it succeeds: on a busy machine a leader may lose its place in the
-     * middle of it.
+     * Repeats a call until it succeeds: on a busy machine a leader may lose its place in the middle
+     * of it.
      */
-    public static void insist(Supplier<CompletionStage<Void>> change) {
-        await().atMost(TIMEOUT.multipliedBy(3))
+    public static void insist(Supplier<CompletionStage<Void>> call) {
+        await().pollDelay(Duration.ZERO)
+                .atMost(TIMEOUT.multipliedBy(3))
                 .until(
                         () ->
-                                change.get()
+                                call.get()
                                         .handle((_, failure) -> failure == null)
                                         .toCompletableFuture()
                                         .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS));

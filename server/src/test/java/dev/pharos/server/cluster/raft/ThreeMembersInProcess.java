@@ -86,6 +86,14 @@ final class ThreeMembersInProcess implements AutoCloseable {
         return group;
     }
 
+    /** Returns a group whose first member stays the leader, also when the test's JVM pauses. */
+    static ThreeMembersInProcess steady(Path folder, RaftSettings.SnapshotPolicy due) {
+        ThreeMembersInProcess group = new ThreeMembersInProcess(folder, due, Duration.ofSeconds(5));
+        group.addMembers();
+        await().until(() -> group.leader() == 0);
+        return group;
+    }
+
     /** Founds a group of one, which leads, and adds the other two. */
     void addMembers() {
         start(0, List.of(id(0)));
@@ -219,8 +227,7 @@ final class ThreeMembersInProcess implements AutoCloseable {
 
     /** Returns the place of the leader that all running members follow. */
     int leader() {
-        await().until(() -> commonLeader() >= 0);
-        return commonLeader();
+        return await().until(this::commonLeader, place -> place >= 0);
     }
 
     private int commonLeader() {
