@@ -42,6 +42,7 @@ public final class SegmentLogStorage implements LogStorage {
     private final DiskSpaceListener diskSpace;
     private final WriteTimer writes;
     private volatile @Nullable Opened opened;
+    private volatile RecentEntries recent = new RecentEntries();
 
     /** Opens the segment files. */
     interface Opening {
@@ -160,8 +161,15 @@ public final class SegmentLogStorage implements LogStorage {
 
     @Override
     public @Nullable LogEntry getEntry(long index) {
+        Opened now = open();
+        RecentEntries kept = recent;
+        Optional<LogEntry> entry = kept.find(index);
         try {
-            return open().entry(index).orElse(null);
+            if (entry.isEmpty()) {
+                entry = now.entry(index);
+                entry.ifPresent(read -> kept.keep(read, now.log.lastIndex()));
+            }
+            return entry.orElse(null);
         } catch (IOException e) {
             LOG.error("entry {} cannot be read: {}", index, e.getMessage());
             return null; // the library then stops its node
@@ -199,17 +207,17 @@ public final class SegmentLogStorage implements LogStorage {
 
     @Override
     public boolean truncatePrefix(long firstIndexKept) {
-        return change(log -> log.truncateBefore(firstIndexKept));
+        return remove(log -> log.truncateBefore(firstIndexKept));
     }
 
     @Override
     public boolean truncateSuffix(long lastIndexKept) {
-        return change(log -> log.truncateAfter(lastIndexKept));
+        return remove(log -> log.truncateAfter(lastIndexKept));
     }
 
     @Override
     public boolean reset(long nextLogIndex) {
-        return change(log -> log.reset(nextLogIndex));
+        return remove(log -> log.reset(nextLogIndex));
     }
 
     private Opened open() {
@@ -218,6 +226,13 @@ public final class SegmentLogStorage implements LogStorage {
             throw new IllegalStateException("the log is closed");
         }
         return now;
+    }
+
+    /** A read that began before the removal keeps its entry in the cache that is dropped here. */
+    private boolean remove(Change removal) {
+        boolean isDone = change(removal);
+        recent = new RecentEntries();
+        return isDone;
     }
 
     private boolean change(Change change) {

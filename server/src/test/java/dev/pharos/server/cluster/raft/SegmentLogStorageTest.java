@@ -24,7 +24,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Results that the Raft library gets when the disk is full, and when it fails. */
+/** Results that the Raft library gets, also when the disk is full, and when it fails. */
 final class SegmentLogStorageTest {
     private static final SegmentLogSettings SETTINGS = new SegmentLogSettings(1 << 10);
 
@@ -56,6 +56,32 @@ final class SegmentLogStorageTest {
         assertThat(reply).isCompletedWithValue(2);
         assertThat(heard).hasSize(2).endsWith("back");
         assertThat(storage.getLastLogIndex()).isEqualTo(3);
+    }
+
+    @Test
+    void readsTheEntriesOfHeartbeatsOnce() {
+        assertThat(storage.appendEntry(entry(2))).isTrue();
+        LogEntry ofAbsentFollower = storage.getEntry(1);
+        LogEntry last = storage.getEntry(2);
+
+        assertThat(storage.getEntry(1)).isNotNull().isSameAs(ofAbsentFollower);
+        assertThat(storage.getEntry(2)).isNotNull().isSameAs(last);
+    }
+
+    @Test
+    void readsNoEntryThatWasRemoved() {
+        assertThat(storage.appendEntry(entry(2))).isTrue();
+        assertThat(storage.getEntry(2).getId().getTerm()).isEqualTo(1);
+        LogEntry ofNextLeader = entry(2);
+        ofNextLeader.setId(new LogId(2, 7));
+
+        assertThat(storage.truncateSuffix(1)).isTrue();
+        assertThat(storage.getEntry(2)).isNull();
+        assertThat(storage.appendEntry(ofNextLeader)).isTrue();
+        assertThat(storage.getEntry(2).getId().getTerm()).isEqualTo(7);
+
+        assertThat(storage.reset(10)).isTrue();
+        assertThat(storage.getEntry(2)).isNull();
     }
 
     @Test
