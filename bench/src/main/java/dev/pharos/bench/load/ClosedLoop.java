@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.bench.connection.LoadConnection;
 import dev.pharos.bench.connection.ResponseBytes;
+import dev.pharos.bench.server.ProcessStats;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -1,6 +1,12 @@
 package dev.pharos.bench.load;
 
 import dev.pharos.bench.connection.EncodedRequests;
+import dev.pharos.bench.server.BenchmarkServers;
+import dev.pharos.bench.server.BenchmarkTarget;
+import dev.pharos.bench.server.EtcdMembers;
+import dev.pharos.bench.server.PharosNodes;
+import dev.pharos.bench.server.ProcessStats;
+import dev.pharos.bench.server.ThreeMembers;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;

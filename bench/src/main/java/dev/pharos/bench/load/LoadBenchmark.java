@@ -1,5 +1,8 @@
 package dev.pharos.bench.load;
 
+import dev.pharos.bench.server.BenchmarkServers;
+import dev.pharos.bench.server.BenchmarkTarget;
+import dev.pharos.bench.server.ProcessStats;
 import dev.pharos.server.diagnosis.PortOwner;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -44,16 +47,13 @@ public final class LoadBenchmark {
     }
 
     /**
-     * Arguments: {@code bare PORT}, or {@code SCRIPT FOLDER QUICK OTHER_PORT OPERATION}, with the
-     * port 0 for the baseline servers. Run by {@code bench/run}.
+     * Arguments: {@code SCRIPT FOLDER QUICK OTHER_PORT OPERATION}, with the port 0 for the baseline
+     * servers. Run by {@code bench/run}.
      */
     public static void main(String[] arguments) throws Exception {
         EventLoopGroup loops = new MultiThreadIoEventLoopGroup(THREADS, NioIoHandler.newFactory());
         List<String> words = List.of(arguments);
-        if (words.getFirst().equals("bare")) {
-            BaselineServers.start(loops, Integer.parseInt(words.get(1)));
-            return;
-        }
+
         List<String> names = Workload.all().stream().map(Workload::name).toList();
         if (names.stream().noneMatch(name -> name.contains(words.get(4)))) {
             System.err.println("no operation has '" + words.get(4) + "' in its name: " + names);

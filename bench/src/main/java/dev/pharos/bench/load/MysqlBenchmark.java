@@ -2,6 +2,9 @@ package dev.pharos.bench.load;
 
 import dev.pharos.bench.connection.EncodedRequests;
 import dev.pharos.bench.connection.HttpLoadConnection;
+import dev.pharos.bench.server.BenchmarkServers;
+import dev.pharos.bench.server.MariaDbServer;
+import dev.pharos.bench.server.ProcessStats;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;

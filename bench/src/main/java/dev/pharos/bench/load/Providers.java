@@ -2,6 +2,7 @@ package dev.pharos.bench.load;
 
 import dev.pharos.bench.connection.EncodedRequests;
 import dev.pharos.bench.connection.GrpcLoadConnection;
+import dev.pharos.bench.server.BenchmarkTarget;
 import io.netty.channel.EventLoopGroup;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,11 +16,11 @@ import java.util.function.BiFunction;
  * gRPC clients with an address and metadata of their own, whose instances stay until they are
  * closed.
  */
-record Providers(List<GrpcLoadConnection> connections) implements AutoCloseable {
+public record Providers(List<GrpcLoadConnection> connections) implements AutoCloseable {
     /** Clients that register at the same time. */
     private static final int CONCURRENT = 32;
 
-    static Providers connect(EventLoopGroup loops, BenchmarkTarget server, int count)
+    public static Providers connect(EventLoopGroup loops, BenchmarkTarget server, int count)
             throws Exception {
         List<GrpcLoadConnection> connections = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -29,17 +30,18 @@ record Providers(List<GrpcLoadConnection> connections) implements AutoCloseable 
     }
 
     /** Returns the address of a client. */
-    static String ip(int client) {
+    public static String ip(int client) {
         return "10.6." + client / 250 + "." + (client % 250 + 1);
     }
 
     /** Lets each client register in so many services, and returns the registrations a second. */
-    double register(String prefix, int services) throws Exception {
+    public double register(String prefix, int services) throws Exception {
         return register(services, (_, service) -> prefix + service);
     }
 
     /** As above; {@code names} returns the name for the numbers of a client and of its service. */
-    double register(int services, BiFunction<Integer, Integer, String> names) throws Exception {
+    public double register(int services, BiFunction<Integer, Integer, String> names)
+            throws Exception {
         List<Callable<Void>> clients = new ArrayList<>();
         for (int i = 0; i < connections.size(); i++) {
             int client = i;

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Locale;
 
 /** Prints results, one per line. */
-final class ResultPrinter {
+public final class ResultPrinter {
     private ResultPrinter() {}
 
-    static void print(String format, List<Object> values) {
+    public static void print(String format, List<Object> values) {
         System.out.println(String.format(Locale.ROOT, format, values.toArray()));
     }
 }

@@ -4,6 +4,7 @@ import dev.pharos.bench.connection.EncodedRequests;
 import dev.pharos.bench.connection.GrpcLoadConnection;
 import dev.pharos.bench.connection.HttpLoadConnection;
 import dev.pharos.bench.connection.LoadConnection;
+import dev.pharos.bench.server.BenchmarkTarget;
 import io.netty.channel.EventLoopGroup;
 import java.util.ArrayList;
 import java.util.List;

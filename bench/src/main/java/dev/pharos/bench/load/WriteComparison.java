@@ -1,6 +1,7 @@
 package dev.pharos.bench.load;
 
 import dev.pharos.bench.connection.LoadConnection;
+import dev.pharos.bench.server.ThreeMembers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

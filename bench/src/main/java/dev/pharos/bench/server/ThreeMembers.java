@@ -1,10 +1,10 @@
-package dev.pharos.bench.load;
+package dev.pharos.bench.server;
 
 import dev.pharos.bench.connection.LoadConnection;
 import java.util.List;
 
 /** Cluster of three processes on this machine that stores values under keys. */
-interface ThreeMembers extends AutoCloseable {
+public interface ThreeMembers extends AutoCloseable {
     int SIZE = 3;
 
     String name();

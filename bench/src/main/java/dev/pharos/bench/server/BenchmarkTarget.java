@@ -1,11 +1,11 @@
-package dev.pharos.bench.load;
+package dev.pharos.bench.server;
 
 /**
  * Server under load. The answers of a baseline server ({@code bare}) are not checked, because it
  * gives the same answer to everything.
  */
-record BenchmarkTarget(int httpPort, long pid, boolean bare) {
-    int grpcPort() {
+public record BenchmarkTarget(int httpPort, long pid, boolean bare) {
+    public int grpcPort() {
         return httpPort + 1000;
     }
 }

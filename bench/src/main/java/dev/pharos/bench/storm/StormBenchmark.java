@@ -1,5 +1,9 @@
-package dev.pharos.bench.load;
+package dev.pharos.bench.storm;
 
+import dev.pharos.bench.load.ResultPrinter;
+import dev.pharos.bench.server.PharosNodes;
+import dev.pharos.bench.server.ProcessStats;
+import dev.pharos.bench.server.ThreeMembers;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;

@@ -1,4 +1,4 @@
-package dev.pharos.bench.load;
+package dev.pharos.bench.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Three nodes with embedded storage and default settings. */
-final class PharosNodes implements ThreeMembers {
+public final class PharosNodes implements ThreeMembers {
     private static final int FIRST_PORT = 20_850;
     private static final int LEADER_ATTEMPTS_MAX = 1_200;
     private static final Pattern PEER = Pattern.compile("\\{[^{}]*\\}");
@@ -34,23 +34,23 @@ final class PharosNodes implements ThreeMembers {
     private final SortedMap<Integer, BenchmarkServers.Launch> nodes = new TreeMap<>();
 
     /** Number of the leading node, from 0, and its term. */
-    record Leader(int node, long term) {}
+    public record Leader(int node, long term) {}
 
-    PharosNodes(EventLoopGroup loops, String script, Path folder) {
+    public PharosNodes(EventLoopGroup loops, String script, Path folder) {
         this.loops = loops;
         this.script = script;
         this.folder = folder;
     }
 
-    static int httpPort(int node) {
+    public static int httpPort(int node) {
         return FIRST_PORT + node;
     }
 
-    static int grpcPort(int node) {
+    public static int grpcPort(int node) {
         return httpPort(node) + 1000;
     }
 
-    BenchmarkTarget target(int node) {
+    public BenchmarkTarget target(int node) {
         return new BenchmarkTarget(httpPort(node), launch(node).pid(), false);
     }
 
@@ -59,7 +59,7 @@ final class PharosNodes implements ThreeMembers {
     }
 
     /** Starts the nodes that do not run, and waits until each accepts a publish. */
-    void startAll() throws IOException, InterruptedException {
+    public void startAll() throws IOException, InterruptedException {
         for (int node = 0; node < SIZE; node++) {
             if (!nodes.containsKey(node)) {
                 nodes.put(
@@ -88,29 +88,29 @@ final class PharosNodes implements ThreeMembers {
                 "--set=nacos.member.list=" + list);
     }
 
-    void kill(int node) {
+    public void kill(int node) {
         launch(node).kill();
         nodes.remove(node);
     }
 
     /** Kills all nodes at the same moment. */
-    void killAll() {
+    public void killAll() {
         nodes.values().forEach(node -> node.process().destroyForcibly());
         List.copyOf(nodes.keySet()).forEach(this::kill);
     }
 
-    double peakMegabytes() {
+    public double peakMegabytes() {
         return pids().stream().mapToDouble(ProcessStats::peakMegabytes).max().orElseThrow();
     }
 
     /** Tries to publish at a node, and returns whether that was acknowledged. */
-    boolean publishes(int node, String dataId, String content) {
+    public boolean publishes(int node, String dataId, String content) {
         return HttpLoadConnection.accepts(
                 loops, httpPort(node), EncodedRequests.httpPublish(dataId, content));
     }
 
     /** Waits until a node names a leader. */
-    Leader leader() throws InterruptedException {
+    public Leader leader() throws InterruptedException {
         for (int i = 0; i < LEADER_ATTEMPTS_MAX; i++) {
             Optional<Leader> leader = leaderSeenBy(i % SIZE);
             if (leader.isPresent()) {

@@ -1,6 +1,7 @@
-package dev.pharos.bench.load;
+package dev.pharos.bench.storm;
 
 import dev.pharos.bench.connection.GrpcLoadConnection;
+import dev.pharos.bench.server.PharosNodes;
 import io.netty.channel.EventLoopGroup;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;

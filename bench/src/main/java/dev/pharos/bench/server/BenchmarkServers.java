@@ -1,8 +1,9 @@
-package dev.pharos.bench.load;
+package dev.pharos.bench.server;
 
 import dev.pharos.bench.connection.EncodedRequests;
 import dev.pharos.bench.connection.GrpcLoadConnection;
 import dev.pharos.bench.connection.ResponseBytes;
+
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** Starts and stops the servers that are measured. */
-final class BenchmarkServers implements AutoCloseable {
+public final class BenchmarkServers implements AutoCloseable {
     private static final int PORT_FIRST = 21_000;
     private static final int PORT_LAST = 29_000;
 
@@ -36,7 +37,7 @@ final class BenchmarkServers implements AutoCloseable {
     private final Path folder;
     private final List<Launch> started = new ArrayList<>();
 
-    BenchmarkServers(EventLoopGroup loops, Path folder) {
+    public BenchmarkServers(EventLoopGroup loops, Path folder) {
         this.loops = loops;
         this.folder = folder;
     }
@@ -47,12 +48,12 @@ final class BenchmarkServers implements AutoCloseable {
      * @param output file with its output
      * @param beginNanos time just before its start
      */
-    record Launch(Process process, Path output, long beginNanos) {
+    public record Launch(Process process, Path output, long beginNanos) {
         private static final long START_SECONDS_MAX = 60;
         private static final long END_SECONDS_MAX = 20;
 
         /** Starts a process. */
-        static Launch of(ProcessBuilder command, Path output) throws IOException {
+        public static Launch of(ProcessBuilder command, Path output) throws IOException {
             // The workloads register persistent instances at addresses that must not be probed.
             command.environment().put("PHAROS_REGISTRY_ALLOWED_NETWORKS", "127.0.0.0/8,::1");
             command.redirectErrorStream(true).redirectOutput(output.toFile());
@@ -63,7 +64,7 @@ final class BenchmarkServers implements AutoCloseable {
             return new Launch(process, output, begin);
         }
 
-        long pid() {
+        public long pid() {
             return process.pid();
         }
 
@@ -71,7 +72,7 @@ final class BenchmarkServers implements AutoCloseable {
          * Waits for a condition, and returns the time since the start of the process. Stops the
          * process and throws if that takes too long.
          */
-        double millisUntil(BooleanSupplier holds) throws IOException, InterruptedException {
+        public double millisUntil(BooleanSupplier holds) throws IOException, InterruptedException {
             long called = System.nanoTime();
             while (!holds.getAsBoolean()) {
                 long waited = System.nanoTime() - called;
@@ -85,7 +86,7 @@ final class BenchmarkServers implements AutoCloseable {
         }
 
         /** Returns the start time that the node itself reports. */
-        String ready() throws IOException {
+        public String ready() throws IOException {
             return Files.readString(output)
                     .lines()
                     .filter(line -> line.startsWith("ready"))
@@ -99,7 +100,7 @@ final class BenchmarkServers implements AutoCloseable {
         }
 
         /** Stops the process, and returns when it has ended. */
-        void end() {
+        public void end() {
             process.destroy();
             Process _ =
                     process.onExit()
@@ -110,9 +111,9 @@ final class BenchmarkServers implements AutoCloseable {
     }
 
     /** Server that has accepted a registration, with the time from its start until then. */
-    record Started(BenchmarkTarget target, Launch launch, double millis) {}
+    public record Started(BenchmarkTarget target, Launch launch, double millis) {}
 
-    Started node(String script) throws Exception {
+    public Started node(String script) throws Exception {
         int port = freePort();
         Path data = Files.createTempDirectory(folder, "node");
         return start(
@@ -121,13 +122,13 @@ final class BenchmarkServers implements AutoCloseable {
                 false);
     }
 
-    Started bare() throws Exception {
+    public Started bare() throws Exception {
         int port = freePort();
         List<String> command = new ArrayList<>();
         command.add(ProcessHandle.current().info().command().orElse("java"));
         command.addAll(JVM);
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-        command.addAll(List.of(LoadBenchmark.class.getName(), "bare", "" + port));
+        command.addAll(List.of(BaselineServers.class.getName(), "" + port));
         return start(command, port, true);
     }
 
@@ -140,7 +141,7 @@ final class BenchmarkServers implements AutoCloseable {
     }
 
     /** Waits for a server that somebody else starts. */
-    void awaitRegistration(int port) throws InterruptedException {
+    public void awaitRegistration(int port) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
         while (!registers(port, false)) {
             if (System.nanoTime() - end > 0) {
@@ -151,7 +152,7 @@ final class BenchmarkServers implements AutoCloseable {
         }
     }
 
-    boolean registers(int httpPort, boolean bare) {
+    public boolean registers(int httpPort, boolean bare) {
         try (GrpcLoadConnection connection =
                 GrpcLoadConnection.open(loops, httpPort + 1000, _ -> {})) {
             byte[] answer = connection.ask(EncodedRequests.register("first", "10.9.0.1", 80, 1));
@@ -167,7 +168,7 @@ final class BenchmarkServers implements AutoCloseable {
     }
 
     /** Finds a port that is free together with the gRPC port, which is 1000 higher. */
-    static int freePort() {
+    public static int freePort() {
         for (int i = 0; i < 100; i++) {
             int port = PORT_FIRST + (int) (System.nanoTime() / 1000 % (PORT_LAST - PORT_FIRST));
             if (isFree(port) && isFree(port + 1000)) {

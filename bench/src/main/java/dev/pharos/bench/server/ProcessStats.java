@@ -1,4 +1,4 @@
-package dev.pharos.bench.load;
+package dev.pharos.bench.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -9,23 +9,23 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Statistics of a process, from {@code /proc}. */
-final class ProcessStats {
+public final class ProcessStats {
     private static final double TICKS_PER_SECOND = 100;
 
     private ProcessStats() {}
 
     /** Returns user and system time. The kernel counts it in steps of 10 ms. */
-    static double cpuSeconds(long pid) {
+    public static double cpuSeconds(long pid) {
         List<String> fields = statFields(pid);
         return (Long.parseLong(fields.get(11)) + Long.parseLong(fields.get(12))) / TICKS_PER_SECOND;
     }
 
-    static double cpuSeconds(List<Long> pids) {
+    public static double cpuSeconds(List<Long> pids) {
         return pids.stream().mapToDouble(ProcessStats::cpuSeconds).sum();
     }
 
     /** Returns the size of all reachable objects of a JVM. */
-    static long heapBytes(long pid) throws IOException {
+    public static long heapBytes(long pid) throws IOException {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
         Process call = new ProcessBuilder(jcmd, String.valueOf(pid), "GC.class_histogram").start();
         return new String(call.getInputStream().readAllBytes(), UTF_8)
@@ -37,16 +37,16 @@ final class ProcessStats {
                 .orElseThrow();
     }
 
-    static String loadAverage() {
+    public static String loadAverage() {
         return read(Path.of("/proc/loadavg")).split(" ", -1)[0];
     }
 
     /** Returns the uptime of the machine at which a process began. */
-    static double startSeconds(long pid) {
+    public static double startSeconds(long pid) {
         return Long.parseLong(statFields(pid).get(19)) / TICKS_PER_SECOND;
     }
 
-    static double uptimeSeconds() {
+    public static double uptimeSeconds() {
         return Double.parseDouble(read(Path.of("/proc/uptime")).split(" ", -1)[0]);
     }
 
@@ -55,11 +55,11 @@ final class ProcessStats {
         return List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1));
     }
 
-    static double residentMegabytes(long pid) {
+    public static double residentMegabytes(long pid) {
         return megabytes(pid, "VmRSS:");
     }
 
-    static double peakMegabytes(long pid) {
+    public static double peakMegabytes(long pid) {
         return megabytes(pid, "VmHWM:");
     }
 

@@ -1,4 +1,4 @@
-package dev.pharos.bench.load;
+package dev.pharos.bench.server;
 
 import dev.pharos.bench.connection.EtcdConnection;
 import dev.pharos.bench.connection.LoadConnection;
@@ -10,13 +10,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Three members of etcd with its default settings. */
-record EtcdMembers(EventLoopGroup loops, List<BenchmarkServers.Launch> members)
+public record EtcdMembers(EventLoopGroup loops, List<BenchmarkServers.Launch> members)
         implements ThreeMembers {
     private static final int FIRST_PORT = 20_860;
     private static final int FIRST_PEER_PORT = 20_870;
 
     /** Starts the members, and waits until each accepts a write. */
-    static EtcdMembers start(EventLoopGroup loops, String program, Path folder) throws Exception {
+    public static EtcdMembers start(EventLoopGroup loops, String program, Path folder)
+            throws Exception {
         EtcdMembers etcd = new EtcdMembers(loops, new ArrayList<>());
         for (int i = 0; i < SIZE; i++) {
             etcd.members.add(

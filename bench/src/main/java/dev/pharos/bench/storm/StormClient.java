@@ -1,8 +1,10 @@
-package dev.pharos.bench.load;
+package dev.pharos.bench.storm;
 
 import dev.pharos.bench.connection.EncodedRequests;
 import dev.pharos.bench.connection.GrpcLoadConnection;
 import dev.pharos.bench.connection.ResponseBytes;
+import dev.pharos.bench.load.Providers;
+import dev.pharos.bench.server.ThreeMembers;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;

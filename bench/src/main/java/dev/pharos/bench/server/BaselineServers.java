@@ -1,4 +1,4 @@
-package dev.pharos.bench.load;
+package dev.pharos.bench.server;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
@@ -14,7 +14,9 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpRequest;
@@ -32,12 +34,16 @@ import java.net.InetSocketAddress;
  * Baseline that shows what the machine can do at most: a grpc-java server that echoes requests, and
  * a Netty server that answers 200 "ok".
  */
-final class BaselineServers {
+public final class BaselineServers {
+    private static final int THREADS = 2;
     private static final int BODY_MAX_BYTES = 1 << 20;
 
     private BaselineServers() {}
 
-    static void start(EventLoopGroup loops, int port) throws IOException {
+    /** Argument: the HTTP port. */
+    public static void main(String[] arguments) throws IOException {
+        EventLoopGroup loops = new MultiThreadIoEventLoopGroup(THREADS, NioIoHandler.newFactory());
+        int port = Integer.parseInt(arguments[0]);
         var _ =
                 NettyServerBuilder.forAddress(
                                 new InetSocketAddress(

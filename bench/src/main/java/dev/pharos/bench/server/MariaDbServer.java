@@ -1,4 +1,4 @@
-package dev.pharos.bench.load;
+package dev.pharos.bench.server;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +14,7 @@ import java.util.List;
  * MariaDB server on 127.0.0.1 with the tables of Nacos in the database {@code nacos}. Apart from
  * the number of connections its settings are the defaults, so each commit is flushed to the disk.
  */
-record MariaDbServer(BenchmarkServers.Launch launch, int port) implements AutoCloseable {
+public record MariaDbServer(BenchmarkServers.Launch launch, int port) implements AutoCloseable {
     static final String USER = "bench";
     static final String PASSWORD = "bench-password";
 
@@ -25,7 +25,7 @@ record MariaDbServer(BenchmarkServers.Launch launch, int port) implements AutoCl
      *
      * @param schema script that creates the tables
      */
-    static MariaDbServer start(Path folder, Path schema) throws Exception {
+    public static MariaDbServer start(Path folder, Path schema) throws Exception {
         Files.createDirectories(folder);
         String data = "--datadir=" + folder.resolve("data");
         String user = "--user=" + System.getProperty("user.name");
@@ -88,7 +88,7 @@ record MariaDbServer(BenchmarkServers.Launch launch, int port) implements AutoCl
         }
     }
 
-    Connection connect() throws SQLException {
+    public Connection connect() throws SQLException {
         return DriverManager.getConnection(
                 "jdbc:mariadb://127.0.0.1:" + port + "/nacos?allowMultiQueries=true",
                 USER,
@@ -96,7 +96,7 @@ record MariaDbServer(BenchmarkServers.Launch launch, int port) implements AutoCl
     }
 
     /** Runs statements, separated by semicolons. */
-    void run(String sql) throws SQLException {
+    public void run(String sql) throws SQLException {
         try (Connection connection = connect();
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
@@ -104,7 +104,7 @@ record MariaDbServer(BenchmarkServers.Launch launch, int port) implements AutoCl
     }
 
     /** Returns the settings of a node that stores its configurations here. */
-    List<String> nodeSettings() {
+    public List<String> nodeSettings() {
         return List.of(
                 "--set",
                 "spring.sql.init.platform=mysql",
@@ -119,7 +119,7 @@ record MariaDbServer(BenchmarkServers.Launch launch, int port) implements AutoCl
     }
 
     /** Returns the number of statements that clients have sent since the start. */
-    long statements() throws SQLException {
+    public long statements() throws SQLException {
         try (Connection connection = connect();
                 Statement statement = connection.createStatement();
                 ResultSet found = statement.executeQuery("SHOW GLOBAL STATUS LIKE 'Questions'")) {
