@@ -169,7 +169,7 @@ memory_flags() {
     [ -n "$most" ] || [ "$(addresses)" = unlimited ] || most=$least
     if [ -n "$most" ]; then
         # with a smaller heap the JVM refuses to start, and reports the reason below
-        [ -n "$first" ] || [ "$(kilobytes "$most")" -lt 32000 ] || say -Xms32m -XX:NewSize=21m
+        [ -n "$first${JVM_XMN:-}" ] || [ "$(kilobytes "$most")" -lt 32000 ] || say -Xms32m -XX:NewSize=21m
         say "-Xmx$most"
     else
         [ -n "$first" ] || say -XX:MinHeapSize=32m

@@ -146,6 +146,15 @@ final class StartupScriptTest {
     }
 
     @Test
+    void keepsTheConfiguredYoungGenerationInASmallHeap() throws Exception {
+        ProcessResult result =
+                start(Map.of("JVM_XMX", "256m", "JVM_XMN", "64m"), "-m", "standalone");
+
+        assertThat(result.status()).as(result.text()).isZero();
+        assertThat(commandLine()).contains("-Xmn64m", "-Xmx256m").doesNotContain("NewSize");
+    }
+
+    @Test
     void skipsAnOldJavaWithAWarning() throws Exception {
         Path old = home.resolve("jdk17");
         write("jdk17/release", "JAVA_VERSION=\"17.0.9\"\n");
