@@ -194,6 +194,13 @@ public final class EphemeralServices {
         restoredUntilMillis = grace.endMillis(ClientRegistration.NEVER);
     }
 
+    /** Returns whether instances from before the restart are kept only because clients return. */
+    public boolean isRestartGraceProlonged(long nowMillis) {
+        return nowMillis >= restartGrace.endMillis(ClientRegistration.NEVER)
+                && nowMillis < restoredUntilMillis
+                && !orphans.isEmpty();
+    }
+
     /** Returns when a client of a lost node has last registered again, at any node. */
     public long lastReturnMillis() {
         return lastReturnMillis;

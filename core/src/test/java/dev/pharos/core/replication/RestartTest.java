@@ -55,6 +55,8 @@ final class RestartTest {
         after.apply(published(START + GRACE + 8_000, ClientId.connection("late"), "b"));
         after.apply(new Sweep(START + GRACE + 17_999));
         assertThat(ips()).containsExactly("a", "b", "c");
+        assertThat(after.ephemeral().isRestartGraceProlonged(START + GRACE - 1)).isFalse();
+        assertThat(after.ephemeral().isRestartGraceProlonged(START + GRACE)).isTrue();
 
         after.apply(new Sweep(START + GRACE + 18_000));
         assertThat(ips()).containsExactly("a", "b");

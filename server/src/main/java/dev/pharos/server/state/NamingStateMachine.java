@@ -90,6 +90,7 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
     private final AtomicLong refOffsetMillis;
 
     private volatile boolean announcing = true;
+    private boolean isGraceProlonged;
     private volatile CatchUpStatus catchUp = CatchUpStatus.CAUGHT_UP;
     private volatile Consumer<List<Delta>> changeListener = _ -> {};
     private volatile Consumer<List<Delta>> writeListener = _ -> {};
@@ -626,6 +627,7 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
                 queue.post(
                                 () -> {
                                     apply(sweep);
+                                    logProlongedGrace(sweep.atMillis());
                                     return state.isSweepComplete();
                                 })
                         .thenAccept(
@@ -634,6 +636,14 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
                                         loop.execute(() -> sweep(sweep));
                                     }
                                 });
+    }
+
+    private void logProlongedGrace(long nowMillis) {
+        boolean wasProlonged = isGraceProlonged;
+        isGraceProlonged = state.ephemeral().isRestartGraceProlonged(nowMillis);
+        if (isGraceProlonged && !wasProlonged) {
+            LOG.info("the restart grace goes on while clients return; dead providers stay listed");
+        }
     }
 
     private void publish() {

@@ -7,12 +7,16 @@ import dev.pharos.core.replication.LiveNodes.Presence;
 import dev.pharos.core.replication.NodeIncarnation;
 import dev.pharos.core.replication.VersionVector;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * State of the replication with one other node. Thread: one at a time. Unit: milliseconds of the
  * monotonic clock.
  */
 final class ReplicationPeer {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicationPeer.class);
+
     /**
      * Number of comparisons with unequal content in a row after which the whole state is requested.
      * Constant changes can hide a difference for as long.
@@ -31,6 +35,7 @@ final class ReplicationPeer {
     /** Time when a client has last returned while the clients of this node were visible. */
     private long lastReturnMillis = GracePeriod.NEVER;
 
+    private boolean isGraceProlonged;
     private boolean isConnected;
     private long boot;
     private boolean reachesThis;
@@ -147,8 +152,19 @@ final class ReplicationPeer {
             GracePeriod grace = new GracePeriod(nowMillis - missing, settings.grace().toMillis());
             presence =
                     nowMillis > grace.endMillis(lastReturnMillis) ? Presence.HIDDEN : Presence.AWAY;
+            logProlongedGrace(presence == Presence.AWAY && missing > grace.lengthMillis());
         }
         return presence;
+    }
+
+    private void logProlongedGrace(boolean isProlonged) {
+        if (isProlonged && !isGraceProlonged) {
+            LOG.info(
+                    "the failover grace of node={} goes on while clients return; dead"
+                            + " providers stay listed",
+                    id);
+        }
+        isGraceProlonged = isProlonged;
     }
 
     /**
