@@ -3,7 +3,6 @@ package dev.pharos.bench.server;
 import dev.pharos.bench.connection.EncodedRequests;
 import dev.pharos.bench.connection.GrpcLoadConnection;
 import dev.pharos.bench.connection.ResponseBytes;
-
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.InetAddress;
