@@ -642,7 +642,7 @@ public final class NamingStateMachine implements EphemeralState, ReplicatedState
         boolean wasProlonged = isGraceProlonged;
         isGraceProlonged = state.ephemeral().isRestartGraceProlonged(nowMillis);
         if (isGraceProlonged && !wasProlonged) {
-            LOG.info("the restart grace goes on while clients return; dead providers stay listed");
+            LOG.info("the restart grace goes on while clients return; dead ones may stay listed");
         }
     }
 

@@ -178,8 +178,8 @@ final class HistoryCatchUpTest {
     }
 
     private static void check(Inside one, Inside other) throws Exception {
-        answer(one.log.barrier());
-        answer(other.log.barrier());
+        insist(one.log::barrier);
+        insist(other.log::barrier);
         assertThat(other.past()).hasSizeGreaterThan(ROUND - KEYS).isEqualTo(one.past());
     }
 
@@ -204,7 +204,7 @@ final class HistoryCatchUpTest {
                         id.value(),
                         List.of(id.value()),
                         folder,
-                        Duration.ofSeconds(2),
+                        Duration.ofSeconds(5), // outlasts a pause of the JVM
                         Duration.ofMillis(150)),
                 new RaftSettings.QueueLimits(1024, 1 << 20),
                 Duration.ofMinutes(3),

@@ -54,6 +54,11 @@ public final class CommandBatchCodec {
         return entry.flip();
     }
 
+    /** Builds an entry without commands, for which nobody waits. */
+    public static ByteBuffer emptyEntry() {
+        return entry(ProposalId.NONE, List.of());
+    }
+
     /**
      * Decodes an entry. The buffer keeps its position.
      *

@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.raft.storage.Disk;
 import dev.pharos.server.cluster.raft.storage.DiskSpaceListener;
 import dev.pharos.server.cluster.raft.storage.DurableSnapshotStorage;
@@ -153,7 +154,9 @@ public final class OfflineLogCopy {
 
     private static boolean isWrite(byte[] record) {
         LogEntry entry = LogEntryV2CodecFactory.getInstance().decoder().decode(record);
-        return entry != null && entry.getType() == EntryType.ENTRY_TYPE_DATA;
+        return entry != null
+                && entry.getType() == EntryType.ENTRY_TYPE_DATA
+                && !entry.getData().equals(CommandBatchCodec.emptyEntry());
     }
 
     private byte[] alone(long index, long term) {

@@ -10,6 +10,7 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RaftRole;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,9 @@ import org.slf4j.LoggerFactory;
  */
 final class RaftGroup implements ConsensusGroup {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
+
+    /** Longest pause between the empty entries of a change. */
+    private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
 
     private final NodeRuntime runtime;
     private final RaftMemberSettings settings;
@@ -115,23 +119,24 @@ final class RaftGroup implements ConsensusGroup {
                     }
                 };
         runtime.tasks().execute(() -> change.in(member.get(), node.value(), done));
-        appendUntilDone(reply);
+        appendUntilDone(reply, settings.electionTimeout());
         return reply;
     }
 
     /**
-     * Appends an empty entry in each election timeout until a change is done. The library notices
-     * that a node has caught up only when it answers an entry. It can miss the last answer, and in
-     * an idle group it would then wait forever.
+     * Appends empty entries, with growing pauses, until a change is done. The library notices that
+     * a node has caught up only when it answers an entry. It can miss the last answer, and in an
+     * idle group it would then wait forever.
      */
-    private void appendUntilDone(CompletableFuture<Void> change) {
+    private void appendUntilDone(CompletableFuture<Void> change, Duration pause) {
         runtime.after(
-                settings.electionTimeout(),
+                pause,
                 runtime.tasks(),
                 () -> {
                     if (!change.isDone() && leaderTracker.leads()) {
                         leaderTracker.leader().ifPresent(own -> log.appendEmpty(own.term()));
-                        appendUntilDone(change);
+                        appendUntilDone(
+                                change, Collections.min(List.of(pause.multipliedBy(2), PAUSE_MAX)));
                     }
                 });
     }

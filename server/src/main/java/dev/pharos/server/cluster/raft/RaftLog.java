@@ -9,7 +9,6 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.ConsensusGroup;
 import dev.pharos.server.cluster.NoLeaderReason;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
-import dev.pharos.server.cluster.codec.ProposalId;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.DiskSpaceGuard.WatchedFolder;
 import dev.pharos.server.cluster.raft.storage.BackupFile;
@@ -473,9 +472,11 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         }
     }
 
-    /** Proposes an entry without commands, for which nobody waits. */
+    /** Proposes an entry without commands, unless this node refuses writes. */
     void appendEmpty(long term) {
-        proposeForwarded(CommandBatchCodec.entry(ProposalId.NONE, List.of()), term, _ -> {});
+        if (availability.refusal() == null) {
+            member().ifPresent(own -> own.propose(CommandBatchCodec.emptyEntry(), term, _ -> {}));
+        }
     }
 
     private void propose(ByteBuffer entry, long term, Consumer<ProposalResult> done) {

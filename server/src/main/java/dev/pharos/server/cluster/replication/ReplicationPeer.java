@@ -160,8 +160,8 @@ final class ReplicationPeer {
     private void logProlongedGrace(boolean isProlonged) {
         if (isProlonged && !isGraceProlonged) {
             LOG.info(
-                    "the failover grace of node={} goes on while clients return; dead"
-                            + " providers stay listed",
+                    "the failover grace of node={} goes on while clients return; dead ones"
+                            + " may stay listed",
                     id);
         }
         isGraceProlonged = isProlonged;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -41,7 +42,7 @@ final class KeepaliveTest {
         try (Socket socket = opened()) {
             DataInputStream in = new DataInputStream(socket.getInputStream());
             for (int n = 0; n < 6; n++) {
-                ping(socket, n);
+                ping(socket.getOutputStream(), n);
                 assertThat(answered(in)).isEqualTo(n);
                 await().pollDelay(PACE.plus(PACE)).until(() -> true);
             }
@@ -52,9 +53,12 @@ final class KeepaliveTest {
     void closesTheConnectionOnTooManyPings() throws IOException {
         try (Socket socket = opened()) {
             DataInputStream in = new DataInputStream(socket.getInputStream());
+            // In one write: a later one would fail when the server has closed the connection.
+            OutputStream pings = new BufferedOutputStream(socket.getOutputStream());
             for (int n = 0; n < 10; n++) {
-                ping(socket, n);
+                ping(pings, n);
             }
+            pings.flush();
             assertThat(goodbye(in)).contains("too_many_pings");
         }
         RpcProbe other = engine.probe().setUp("{}");
@@ -90,7 +94,7 @@ final class KeepaliveTest {
     private static boolean pingUntilItEnds(Socket socket, DataInputStream in) {
         try {
             for (int n = 0; n < 100; n++) {
-                ping(socket, n);
+                ping(socket.getOutputStream(), n);
                 if (answered(in) != n) {
                     return true;
                 }
@@ -105,20 +109,19 @@ final class KeepaliveTest {
     private Socket opened() throws IOException {
         Socket socket = engine.socket();
         socket.getOutputStream().write(PREFACE);
-        frame(socket, SETTINGS, new byte[0]);
+        frame(socket.getOutputStream(), SETTINGS, new byte[0]);
         return socket;
     }
 
-    private static void ping(Socket socket, long number) throws IOException {
-        frame(socket, PING, ByteBuffer.allocate(8).putLong(number).array());
+    private static void ping(OutputStream out, long number) throws IOException {
+        frame(out, PING, ByteBuffer.allocate(8).putLong(number).array());
     }
 
     /** Writes a frame: length, type, no flags, stream 0 and the payload. */
-    private static void frame(Socket socket, int type, byte[] carried) throws IOException {
+    private static void frame(OutputStream out, int type, byte[] carried) throws IOException {
         ByteBuffer frame = ByteBuffer.allocate(9 + carried.length);
         frame.put((byte) 0).putShort((short) carried.length).put((byte) type).put((byte) 0);
         frame.putInt(0).put(carried);
-        OutputStream out = socket.getOutputStream();
         out.write(frame.array());
     }
 

@@ -150,6 +150,7 @@ final class HttpLimitsTest {
     void closesAConnectionWhoseClientDoesNotRead() throws IOException {
         try (RunningServer server = serverWith(new Timeouts(LONG, LONG, SHORT, SHORT))) {
             RawHttpClient client = server.connect().ask("GET", "/t/big?bytes=50000000");
+            var _ = client.receives(LONG); // the server has accepted the connection
             await().until(() -> server.server.connections() == 0);
             assertThat(client.isEnded()).isTrue();
             assertThat(server.serves()).isTrue();

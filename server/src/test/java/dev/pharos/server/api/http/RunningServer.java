@@ -192,8 +192,8 @@ final class RunningServer implements AutoCloseable {
                 call.disconnected()
                         .thenRun(
                                 () -> {
-                                    gone.incrementAndGet();
                                     parked.remove(id);
+                                    gone.incrementAndGet();
                                 });
         return response;
     }

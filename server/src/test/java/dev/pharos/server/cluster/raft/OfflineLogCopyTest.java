@@ -37,9 +37,7 @@ final class OfflineLogCopyTest {
     void copiesCommittedEntriesAndLeavesTheMemberUnchanged() throws Exception {
         int last;
         String id;
-        try (ThreeMembersInProcess group =
-                ThreeMembersInProcess.started(
-                        new ThreeMembersInProcess(folder, EACH_TEN, Duration.ofSeconds(2)))) {
+        try (ThreeMembersInProcess group = ThreeMembersInProcess.steady(folder, EACH_TEN)) {
             last = group.leader();
             id = group.id(last).value();
             group.running().forEach(member -> member.log().appliedIndex().begin());
@@ -51,6 +49,7 @@ final class OfflineLogCopyTest {
                 await().until(() -> member.recordingState().applied().equals(written));
             }
             group.hub().isolate(group.id(last));
+            group.member(last).log().appendEmpty(group.member(last).term());
             var _ = group.member(last).log().append(remove("alone"));
         }
         Path member = folder.resolve("node" + last);

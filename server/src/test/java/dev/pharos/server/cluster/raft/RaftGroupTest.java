@@ -106,9 +106,9 @@ final class RaftGroupTest {
 
     @Test
     void electsANewLeaderAndLetsTheOldOneCatchUp() throws Exception {
+        answer(group.member(group.leader()).log().append(remove("before")));
+        long term = group.running().stream().mapToLong(member -> member.term()).min().orElseThrow();
         int first = group.leader();
-        answer(group.member(first).log().append(remove("before")));
-        long term = group.member(first).term();
         group.kill(first);
         int second = group.leader();
         assertThat(group.member(second).term()).isGreaterThan(term);
@@ -119,6 +119,7 @@ final class RaftGroupTest {
                         () ->
                                 assertThat(again.recordingState().applied())
                                         .containsExactly("before", "meanwhile"));
+        await().until(() -> again.log().refusal().isEmpty());
         answer(again.log().append(remove("after")));
         assertThat(again.recordingState().applied())
                 .containsExactly("before", "meanwhile", "after");
@@ -154,9 +155,9 @@ final class RaftGroupTest {
 
     @Test
     void deposesALeaderWithoutAMajorityAndResendsItsWrite() throws Exception {
+        answer(group.member(group.leader()).log().append(remove("before")));
         int first = group.leader();
         ThreeMembersInProcess.RunningMember old = group.member(first);
-        answer(old.log().append(remove("before")));
         group.hub().isolate(old.id());
         CompletionStage<ConfigOutcome> alone = old.log().append(remove("alone"));
         await().until(() -> old.leader().isEmpty());
@@ -178,7 +179,8 @@ final class RaftGroupTest {
     void canTransferLeadershipWhileItsLogWaitsForSpace() throws Exception {
         SimDisk disk = new SimDisk(1);
         try (ThreeMembersInProcess full =
-                new ThreeMembersInProcess(folder.resolve("full"), NEVER, Duration.ofSeconds(2))) {
+                new ThreeMembersInProcess(
+                        folder.resolve("full"), NEVER, ThreeMembersInProcess.STEADY)) {
             full.put(0, disk);
             full.addMembers();
             ThreeMembersInProcess.RunningMember first = full.member(0);

@@ -157,6 +157,7 @@ final class RaftLogTest {
             storage.release();
             await().untilAsserted(
                             () -> assertThat(recordingState.applied()).containsExactly("a", "b"));
+            ReplyAssertions.insist(log::barrier); // the entry of "b" has ended too
             assertThat(answer(log.append(remove("d")))).isEqualTo(new ConfigOutcome.Done(3));
         }
     }

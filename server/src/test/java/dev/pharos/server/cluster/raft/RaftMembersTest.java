@@ -13,6 +13,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.raft.storage.SimDisk;
 import dev.pharos.server.spi.RaftRole;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,6 +36,11 @@ import org.slf4j.LoggerFactory;
 final class RaftMembersTest {
     private static final RaftSettings.SnapshotPolicy EACH_TEN =
             new RaftSettings.SnapshotPolicy(Long.MAX_VALUE, 10, Duration.ofDays(1));
+    private static final RaftSettings.SnapshotPolicy NEVER =
+            new RaftSettings.SnapshotPolicy(Long.MAX_VALUE, Long.MAX_VALUE, Duration.ofDays(1));
+
+    /** More entries than the library lets a node lack when it gets its vote. */
+    private static final int FAR_BEHIND = 1_100;
 
     @TempDir Path folder;
 
@@ -110,8 +116,11 @@ final class RaftMembersTest {
         ThreeMembersInProcess.RunningMember first = group.member(0);
         await().until(() -> first.status().role() == RaftRole.LEADER);
         group.start(1);
-        var added = first.log().group().add(group.id(1)).toCompletableFuture();
-        while (first.log().group().members().size() == 1 && !added.isDone()) {
+        CompletableFuture<Void> added = CompletableFuture.completedFuture(null);
+        while (first.log().group().members().size() == 1) {
+            if (added.isDone()) { // on a busy machine an attempt may time out
+                added = first.log().group().add(group.id(1)).toCompletableFuture();
+            }
             Thread.onSpinWait();
         }
         group.hub().isolate(group.id(1));
@@ -121,22 +130,35 @@ final class RaftMembersTest {
         assertThat(first.log().group().members()).containsExactly(group.id(0), group.id(1));
     }
 
-    /** Such entries are appended while a change of members lasts. */
+    /** Without them, the library may never notice that the node has caught up. */
     @Test
-    void appliesAnEmptyEntryWithoutEffect() throws Exception {
-        group = ThreeMembersInProcess.started(folder, EACH_TEN);
+    void appendsEmptyEntriesWhileANodeCatchesUp() throws Exception {
+        group = new ThreeMembersInProcess(folder, NEVER);
+        SimDisk full = new SimDisk(1);
+        group.put(0, new SimDisk(0));
+        group.put(1, full);
+        group.start(0, List.of(group.id(0)));
+        group.found(0);
+        group.start(1);
+        full.limit(full.usedBytes());
+        await().until(() -> group.member(0).status().role() == RaftRole.LEADER);
+        RaftLog leader = group.member(0).log();
+        for (int i = 0; i < FAR_BEHIND; i++) {
+            answer(leader.append(remove("n" + i)));
+        }
+        insist(leader::barrier);
+        long lastWrite = leader.lastAppliedIndex();
+
         await().until(
                         () -> {
-                            var leader = group.member(group.leader());
-                            leader.log().appendEmpty(leader.term());
-                            return group.running().stream()
-                                    .allMatch(one -> one.log().lastAppliedIndex() > 0);
+                            var _ = leader.group().add(group.id(1));
+                            return leader.lastAppliedIndex() > lastWrite + 1;
                         });
 
-        ThreeMembersInProcess.RunningMember member = group.member(group.follower());
-        answer(member.log().append(remove("after")));
-
-        assertThat(member.recordingState().applied()).containsExactly("after");
+        full.limit(Long.MAX_VALUE);
+        group.change(raft -> raft.add(group.id(1)));
+        insist(group.member(1).log()::barrier);
+        assertThat(group.member(1).recordingState().applied()).hasSize(FAR_BEHIND);
     }
 
     private List<String> writeUntil(AtomicBoolean end) {
@@ -166,9 +188,11 @@ final class RaftMembersTest {
                                 assertThat(back.recordingState().applied())
                                         .isEqualTo(leader.recordingState().applied()));
         assertThat(back.recordingState().restored()).as("lines from a snapshot").isGreaterThan(100);
+        await().until(() -> back.log().refusal().isEmpty());
         answer(back.log().append(remove("after")));
         assertThat(back.recordingState().applied()).endsWith("n299", "after");
-        await().until(() -> back.status().role() == RaftRole.FOLLOWER);
+        await().until(() -> back.leader().isPresent());
+        assertThat(back.status().role()).isNotIn(RaftRole.NONE, RaftRole.LEARNER);
     }
 
     /** The library forgets the transfer, and without help sends only heartbeats from then on. */

@@ -32,6 +32,10 @@ import java.util.function.Function;
 /** Three members in one process, each with its own folder, clock and state. */
 final class ThreeMembersInProcess implements AutoCloseable {
     static final Fault NOBODY = new Fault.NoLeader("two of three are missing", "start them");
+
+    /** Election timeout with which a leader outlasts a pause of the test's JVM. */
+    static final Duration STEADY = Duration.ofSeconds(5);
+
     private static final SegmentLogSettings SEGMENTS = new SegmentLogSettings(1 << 20);
 
     private final Path folder;
@@ -86,9 +90,9 @@ final class ThreeMembersInProcess implements AutoCloseable {
         return group;
     }
 
-    /** Returns a group whose first member stays the leader, also when the test's JVM pauses. */
+    /** Returns a group whose first member stays the leader. */
     static ThreeMembersInProcess steady(Path folder, RaftSettings.SnapshotPolicy due) {
-        ThreeMembersInProcess group = new ThreeMembersInProcess(folder, due, Duration.ofSeconds(5));
+        ThreeMembersInProcess group = new ThreeMembersInProcess(folder, due, STEADY);
         group.addMembers();
         await().until(() -> group.leader() == 0);
         return group;
