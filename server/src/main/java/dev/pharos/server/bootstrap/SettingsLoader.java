@@ -158,7 +158,8 @@ record SettingsLoader(Arguments.Start start, Path home) {
                     ? List.of(
                             nodes
                                     + " lists nodes but is ignored, because this node runs"
-                                    + " standalone (-m standalone; use -m cluster to join them)")
+                                    + " standalone (to join them, use startup.sh -m cluster,"
+                                    + " or set nacos.standalone=false)")
                     : List.of();
         } catch (IOException e) {
             throw new SettingException(nodes + " cannot be read: " + PropertiesFile.reason(e));

@@ -462,7 +462,8 @@ public final class SettingKeys {
                     "30s",
                     "1s..1h",
                     "When a node fails, time for which instances of its gRPC clients stay visible"
-                            + " until the clients have reconnected to another node. While clients"
+                            + " until the clients have reconnected to another node. It begins with"
+                            + " the node's last report, up to 2 s before the failure. While clients"
                             + " keep returning, it lasts up to ten times as long.",
                     "pharos.registry.away-grace");
     public static final SettingKey<Duration> INITIAL_STATE_TIMEOUT =
