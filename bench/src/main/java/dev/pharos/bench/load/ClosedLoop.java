@@ -24,7 +24,7 @@ final class ClosedLoop implements AutoCloseable {
     private volatile boolean isStopped;
 
     /**
-     * Starts the load, and takes over the connections.
+     * Starts the load; {@link #close} also closes the connections.
      *
      * @param expected text that every correct answer contains
      */
@@ -58,10 +58,15 @@ final class ClosedLoop implements AutoCloseable {
         return new Sample(count / took, cpu * 1e6 / count, window.millisOf(0.5));
     }
 
-    @Override
-    public void close() {
+    /** Ends the load, and leaves the connections open. */
+    void stop() {
         isStopped = true;
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
+    }
+
+    @Override
+    public void close() {
+        stop();
         connections.forEach(LoadConnection::close);
     }
 

@@ -11,8 +11,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -37,6 +39,9 @@ public final class LoadBenchmark {
     private final boolean quick;
     private final String only;
     private final List<Providers> firstClients = new ArrayList<>();
+    private final Map<Turn, Workload.Clients> grpcClients = new HashMap<>();
+
+    private record Turn(String workload, BenchmarkTarget server) {}
 
     private LoadBenchmark(
             EventLoopGroup loops, BenchmarkServers servers, boolean quick, String only) {
@@ -86,6 +91,7 @@ public final class LoadBenchmark {
             measureAfterLoad(name(other), other);
         }
         firstClients.forEach(Providers::close);
+        grpcClients.values().forEach(Workload.Clients::close);
         print("load average after: %s", List.of(ProcessStats.loadAverage()));
     }
 
@@ -93,6 +99,8 @@ public final class LoadBenchmark {
     private void warmUpDriver(String script) throws Exception {
         BenchmarkServers.Started started = servers.node(script);
         warmUp(Workload.grpcRegister(), started.target());
+        grpcClients.values().forEach(Workload.Clients::close);
+        grpcClients.clear();
         started.launch().end();
     }
 
@@ -193,8 +201,8 @@ public final class LoadBenchmark {
         warmUp(workload, other);
         warmUp(workload, node);
         for (int round = 0; round < (quick ? 1 : ROUNDS); round++) {
-            ofOther.add(workload.measure(loops, List.of(other), 1, seconds));
-            ofNode.add(workload.measure(loops, List.of(node), 1, seconds));
+            ofOther.add(measure(workload, other, 1, seconds));
+            ofNode.add(measure(workload, node, 1, seconds));
         }
         Sample a = Sample.median(ofOther);
         Sample b = Sample.median(ofNode);
@@ -209,13 +217,31 @@ public final class LoadBenchmark {
                         b.cpuMicros() / a.cpuMicros()));
     }
 
+    /**
+     * gRPC clients stay connected until the end. Their instances would go with them, and a server
+     * may clean up after those a minute later, during another measurement.
+     */
+    private Sample measure(
+            Workload workload, BenchmarkTarget server, int warmUpSeconds, int seconds)
+            throws Exception {
+        if (!workload.grpc()) {
+            return workload.measure(loops, List.of(server), warmUpSeconds, seconds);
+        }
+        Turn turn = new Turn(workload.name(), server);
+        Workload.Clients clients = grpcClients.get(turn);
+        if (clients == null) {
+            clients = workload.connect(loops, List.of(server));
+            grpcClients.put(turn, clients);
+        }
+        return workload.measure(clients, warmUpSeconds, seconds);
+    }
+
     /** Compilers count, so the load goes on until it has not become cheaper for two windows. */
     private void warmUp(Workload workload, BenchmarkTarget server) throws Exception {
         double best = Double.MAX_VALUE;
         int flat = 0;
         for (int i = 0; flat < 2 && i < (quick ? 1 : WARM_UP_WINDOWS_MAX); i++) {
-            double now =
-                    workload.measure(loops, List.of(server), 0, WARM_UP_WINDOW_SECONDS).cpuMicros();
+            double now = measure(workload, server, 0, WARM_UP_WINDOW_SECONDS).cpuMicros();
             flat = now < 0.95 * best ? 0 : flat + 1;
             best = Math.min(best, now);
         }

@@ -33,29 +33,47 @@ record Workload(
     private static final int INSTANCES = 960;
     private static final String CONTENT = "0123456789".repeat(100);
 
-    /** Sets up the data at the first server, and measures the load over all of them. */
+    /** Connections that set up the data at the first server, and those that load all servers. */
+    record Clients(
+            List<BenchmarkTarget> targets, List<LoadConnection> owners, List<LoadConnection> load)
+            implements AutoCloseable {
+        @Override
+        public void close() {
+            load.forEach(LoadConnection::close);
+            owners.forEach(LoadConnection::close);
+        }
+    }
+
+    Clients connect(EventLoopGroup loops, List<BenchmarkTarget> targets) throws Exception {
+        return new Clients(
+                targets,
+                connect(loops, targets.subList(0, 1), grpc ? HOSTS : 1),
+                connect(loops, targets, grpc ? GRPC_CONNECTIONS : HTTP_CONNECTIONS));
+    }
+
+    /** Measures with connections that last for this measurement. */
     Sample measure(
             EventLoopGroup loops, List<BenchmarkTarget> targets, int warmUpSeconds, int seconds)
             throws Exception {
-        List<LoadConnection> owners = connect(loops, targets.subList(0, 1), grpc ? HOSTS : 1);
+        try (Clients clients = connect(loops, targets)) {
+            return measure(clients, warmUpSeconds, seconds);
+        }
+    }
+
+    /** Sets up the data, and measures the load; the connections stay open. */
+    Sample measure(Clients clients, int warmUpSeconds, int seconds) throws Exception {
+        for (int i = 0; i < before.size(); i++) {
+            clients.owners.get(i % clients.owners.size()).ask(before.get(i));
+        }
+        int lanes = clients.load.size() * (grpc ? GRPC_IN_FLIGHT : 1);
+        String answer = clients.targets.getFirst().bare() ? "" : expected;
+        ClosedLoop load = new ClosedLoop(clients.load, lanes, requests, answer);
         try {
-            for (int i = 0; i < before.size(); i++) {
-                owners.get(i % owners.size()).ask(before.get(i));
-            }
-            List<LoadConnection> connections =
-                    connect(loops, targets, grpc ? GRPC_CONNECTIONS : HTTP_CONNECTIONS);
-            int lanes = connections.size() * (grpc ? GRPC_IN_FLIGHT : 1);
-            try (ClosedLoop load =
-                    new ClosedLoop(
-                            connections,
-                            lanes,
-                            requests,
-                            targets.getFirst().bare() ? "" : expected)) {
-                TimeUnit.SECONDS.sleep(warmUpSeconds);
-                return load.window(seconds, targets.stream().map(BenchmarkTarget::pid).toList());
-            }
+            TimeUnit.SECONDS.sleep(warmUpSeconds);
+            return load.window(
+                    seconds, clients.targets.stream().map(BenchmarkTarget::pid).toList());
         } finally {
-            owners.forEach(LoadConnection::close);
+            load.stop();
         }
     }
 
