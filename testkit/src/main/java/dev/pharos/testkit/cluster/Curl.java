@@ -110,11 +110,16 @@ public final class Curl implements AutoCloseable {
 
     /**
      * Returns whether the node takes part in its Raft group: then it passes the barrier of a strong
-     * read.
+     * read. The read is of services, because with MySQL one of configurations needs no leader.
      */
     public boolean takesPart() {
-        String[] strong = {"consistency", "strong", "dataId", "none", "group", "none"};
-        return send("GET", "/v1/cs/configs", strong).statusCode() == 404;
+        String[] strong = {"consistency", "strong", "pageNo", "1", "pageSize", "1"};
+        return send("GET", "/v1/ns/service/list", strong).statusCode() == HTTP_OK;
+    }
+
+    /** Returns whether the node takes part, and sees so many living members that vote. */
+    public boolean isOneOf(int members) {
+        return send("GET", "/serverlist").body().lines().count() == members && takesPart();
     }
 
     @Override

@@ -97,7 +97,7 @@ public final class NodeCluster implements AutoCloseable {
         try {
             nodes.forEach(NodeProcess::awaitReady);
             cluster.awaitLeader();
-            nodes.forEach(NodeCluster::awaitMember);
+            nodes.forEach(cluster::awaitMember);
             return cluster;
         } catch (AssertionError | RuntimeException failure) {
             cluster.close();
@@ -105,11 +105,11 @@ public final class NodeCluster implements AutoCloseable {
         }
     }
 
-    private static void awaitMember(NodeProcess node) {
+    private void awaitMember(NodeProcess node) {
         try (Curl curl = new Curl(node.address())) {
             Awaitility.await(node.address() + " is a member")
                     .atMost(TIMEOUT)
-                    .until(curl::takesPart);
+                    .until(() -> curl.isOneOf(nodes.size()));
         }
     }
 
