@@ -89,7 +89,7 @@ public final class CliMain {
     }
 
     /** Runs a command line, and returns its exit code. */
-    static int run(PrintWriter out, PrintWriter err, String... words) {
+    public static int run(PrintWriter out, PrintWriter err, String... words) {
         CommandLine line = new CommandLine(new CliMain());
         commandsFor(words.length == 0 ? "" : words[0]).forEach(line::addSubcommand);
         return line.setOut(out)

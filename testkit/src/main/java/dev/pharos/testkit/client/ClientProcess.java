@@ -2,7 +2,7 @@ package dev.pharos.testkit.client;
 
 import static java.util.Locale.ROOT;
 
-import dev.pharos.testkit.cluster.Folders;
+import dev.pharos.testkit.machine.Folders;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.pharos.testkit.client;
 
-import dev.pharos.testkit.cluster.ClassCache;
+import dev.pharos.testkit.machine.JvmFlags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -214,11 +214,7 @@ public enum ClientRelease {
                             + " built before, as a build of the whole project does;"
                             + " the newest ones need -Pclients)");
         }
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-        command.addAll(List.of("-XX:-UsePerfData", "--sun-misc-unsafe-memory-access=allow"));
-        command.add("--enable-native-access=ALL-UNNAMED");
+        List<String> command = new ArrayList<>(JvmFlags.java("64m"));
         command.add("-Duser.home=" + home);
         command.add("-DJM.SNAPSHOT.PATH=" + home);
         command.add("-DJM.LOG.PATH=" + home.resolve("logs"));

@@ -2,6 +2,7 @@ package dev.pharos.testkit.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.testkit.machine.JvmFlags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,9 +15,6 @@ import java.util.concurrent.TimeUnit;
 public final class CliProcess {
     private static final String MAIN = "dev.pharos.server.cli.CliMain";
     private static final int TIMEOUT_SECONDS = 300;
-
-    /** Several commands, because they load different classes. */
-    private static final ClassCache CLASSES = new ClassCache("cli", 8);
 
     private CliProcess() {}
 
@@ -32,17 +30,16 @@ public final class CliProcess {
     public static Result typesAfter(List<String> before, String... words) {
         try {
             Path output = Files.createTempFile("said", ".txt");
-            String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-            List<String> command = new ArrayList<>(List.of(java));
-            command.addAll(NodeProcess.FLAGS);
-            command.addAll(List.of("-cp", ServerBuild.current().classpath(), MAIN));
+            List<String> command = new ArrayList<>(before);
+            command.addAll(JvmFlags.java(NodeProcess.HEAP));
+            command.addAll(AotCache.flags());
+            command.add(MAIN);
             command.addAll(List.of(words));
-            command.addAll(0, before);
-            ProcessBuilder builder =
+            Process process =
                     new ProcessBuilder(command)
                             .redirectErrorStream(true)
-                            .redirectOutput(output.toFile());
-            Process process = before.isEmpty() ? CLASSES.start(builder) : builder.start();
+                            .redirectOutput(output.toFile())
+                            .start();
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new AssertionError("no end of pharos " + String.join(" ", words));

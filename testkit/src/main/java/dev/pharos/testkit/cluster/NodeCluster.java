@@ -1,6 +1,7 @@
 package dev.pharos.testkit.cluster;
 
 import dev.pharos.testkit.cluster.NodeProcess.Site;
+import dev.pharos.testkit.machine.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

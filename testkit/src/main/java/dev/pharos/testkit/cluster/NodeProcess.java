@@ -1,6 +1,9 @@
 package dev.pharos.testkit.cluster;
 
 import dev.pharos.server.spi.AllowedNetworks;
+import dev.pharos.testkit.machine.Folders;
+import dev.pharos.testkit.machine.FreePorts;
+import dev.pharos.testkit.machine.JvmFlags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -21,16 +24,7 @@ import org.awaitility.core.ConditionTimeoutException;
  * <p>Its output goes to {@code node.log} in its folder, whose end is part of each failure message.
  */
 public final class NodeProcess implements AutoCloseable {
-    /** Test processes do not live long enough to gain from the second compiler. */
-    static final List<String> FLAGS =
-            List.of(
-                    "-Xmx256m",
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-XX:-UsePerfData",
-                    "--enable-native-access=ALL-UNNAMED",
-                    "--sun-misc-unsafe-memory-access=allow",
-                    "-Dio.netty.leakDetection.level=simple");
+    static final String HEAP = "256m";
 
     /** Eight nodes that start at once on two busy cores have taken more than 30 s. */
     private static final Duration READY = Duration.ofMinutes(5);
@@ -214,15 +208,7 @@ public final class NodeProcess implements AutoCloseable {
         try {
             Files.createDirectories(folder);
             logBefore = Files.exists(log()) ? Math.toIntExact(Files.size(log())) : 0;
-            List<String> flags = new ArrayList<>();
-            if (build.equals(ServerBuild.current())) {
-                flags.addAll(AotCache.flags());
-            }
-            flags.addAll(site.flags());
-            List<String> command = new ArrayList<>(site.before());
-            command.addAll(command(build, flags, site.port(), folder));
-            command.addAll(options);
-            ProcessBuilder builder = new ProcessBuilder(command);
+            ProcessBuilder builder = new ProcessBuilder(command());
             builder.directory(folder.toFile()).redirectErrorStream(true);
             builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
             return builder.start();
@@ -231,19 +217,20 @@ public final class NodeProcess implements AutoCloseable {
         }
     }
 
-    /** Returns the command that starts a node. */
-    static List<String> command(ServerBuild build, List<String> flags, int port, Path folder) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(FLAGS);
-        command.addAll(flags);
-        command.addAll(List.of("-cp", build.classpath()));
-        command.addAll(List.of(build.main(), "start", "--port", String.valueOf(port)));
+    private List<String> command() {
+        List<String> command = new ArrayList<>(site.before());
+        command.addAll(JvmFlags.java(HEAP));
+        command.add("-Dio.netty.leakDetection.level=simple");
+        boolean isCurrent = build.equals(ServerBuild.current());
+        command.addAll(isCurrent ? AotCache.flags() : List.of("-cp", build.classpath()));
+        command.addAll(site.flags());
+        command.addAll(List.of(build.main(), "start", "--port", String.valueOf(site.port())));
         command.addAll(List.of("--data", folder.resolve("data").toString()));
-        if (build.equals(ServerBuild.current())) {
+        if (isCurrent) {
             // Earlier releases lack the setting; their tests register loopback addresses only.
             command.add("--set=pharos.registry.allowed-networks=" + AllowedNetworks.LOOPBACK);
         }
+        command.addAll(options);
         return command;
     }
 

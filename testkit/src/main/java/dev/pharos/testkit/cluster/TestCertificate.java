@@ -1,5 +1,6 @@
 package dev.pharos.testkit.cluster;
 
+import dev.pharos.testkit.machine.JvmFlags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -91,7 +92,12 @@ public record TestCertificate(Path store, Path chain, Path key) {
     public static void keytool(String... arguments) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-        command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC")); // half the CPU
+        JvmFlags.SHORT_LIVED.forEach(flag -> command.add("-J" + flag));
+        command.add("-J-XX:+UseSerialGC");
+        // By default, each write and each read of a key store hashes its password 30,000 times.
+        for (String step : List.of("keyPbe", "certPbe", "mac")) {
+            command.add("-J-Dkeystore.pkcs12." + step + "IterationCount=1");
+        }
         command.addAll(Arrays.asList(arguments));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -1,7 +1,7 @@
 package dev.pharos.testkit.mysql;
 
-import dev.pharos.testkit.cluster.Folders;
-import dev.pharos.testkit.cluster.FreePorts;
+import dev.pharos.testkit.machine.Folders;
+import dev.pharos.testkit.machine.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

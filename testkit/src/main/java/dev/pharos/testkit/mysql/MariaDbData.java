@@ -1,6 +1,6 @@
 package dev.pharos.testkit.mysql;
 
-import dev.pharos.testkit.cluster.Folders;
+import dev.pharos.testkit.machine.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

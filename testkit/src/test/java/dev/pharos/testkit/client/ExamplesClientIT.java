@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.pharos.testkit.client.Example.Step;
-import dev.pharos.testkit.cluster.Folders;
 import dev.pharos.testkit.cluster.TestCertificate;
+import dev.pharos.testkit.machine.Folders;
 import dev.pharos.testkit.repository.Repository;
 import java.io.File;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.pharos.testkit.client;
 
-import dev.pharos.testkit.cluster.Folders;
-import dev.pharos.testkit.cluster.FreePorts;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.machine.Folders;
+import dev.pharos.testkit.machine.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

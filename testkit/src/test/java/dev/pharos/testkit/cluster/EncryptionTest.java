@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.service.encryption.KeyFile;
+import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.mysql.MariaDb;
 import dev.pharos.testkit.mysql.NacosDatabase;
 import java.io.IOException;

@@ -8,6 +8,8 @@ import dev.pharos.testkit.client.ClientRelease;
 import dev.pharos.testkit.client.ClientWorkspace;
 import dev.pharos.testkit.cluster.CliProcess.Result;
 import dev.pharos.testkit.cluster.NodeProcess.Site;
+import dev.pharos.testkit.machine.Folders;
+import dev.pharos.testkit.machine.FreePorts;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;

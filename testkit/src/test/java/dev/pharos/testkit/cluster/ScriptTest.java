@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.spi.AllowedNetworks;
+import dev.pharos.testkit.machine.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.bootstrap.Main;
-import dev.pharos.testkit.cluster.Folders;
 import dev.pharos.testkit.cluster.ServerBuild;
+import dev.pharos.testkit.machine.Folders;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import dev.pharos.server.bootstrap.SystemRuntime;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.cluster.transport.PeerTarget;
 import dev.pharos.server.spi.PeerLink;
-import dev.pharos.testkit.cluster.FreePorts;
+import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.simulation.SimulatedNetwork;
 import dev.pharos.testkit.simulation.VirtualTime;
 import java.time.Duration;

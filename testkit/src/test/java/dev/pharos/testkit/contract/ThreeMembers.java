@@ -11,7 +11,7 @@ import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.cluster.transport.PeerSettings;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.NodeAddress;
-import dev.pharos.testkit.cluster.FreePorts;
+import dev.pharos.testkit.machine.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,10 +2,10 @@ package dev.pharos.testkit.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.testkit.cluster.Folders;
-import dev.pharos.testkit.cluster.FreePorts;
 import dev.pharos.testkit.distribution.PlainContainer.Place;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
+import dev.pharos.testkit.machine.Folders;
+import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.mysql.MariaDb;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.pharos.testkit.cluster.FreePorts;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
+import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.mysql.MariaDb;
 import dev.pharos.testkit.repository.Repository;
 import java.io.IOException;

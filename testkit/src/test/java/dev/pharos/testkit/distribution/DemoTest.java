@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.Curl;
-import dev.pharos.testkit.cluster.FreePorts;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
+import dev.pharos.testkit.machine.FreePorts;
+import dev.pharos.testkit.machine.JvmFlags;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -150,7 +151,7 @@ final class DemoTest {
         builder.environment()
                 .put(
                         "PHAROS_JAVA_OPTS",
-                        "-XX:TieredStopAtLevel=1 -Dnacos.home=" + temp.resolve("real"));
+                        JvmFlags.shortLived() + " -Dnacos.home=" + temp.resolve("real"));
         return builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
     }
 }

@@ -3,10 +3,10 @@ package dev.pharos.testkit.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.testkit.cluster.FreePorts;
 import dev.pharos.testkit.distribution.ManualPage.Block;
 import dev.pharos.testkit.distribution.ManualPage.Command;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
+import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.mysql.MariaDb;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
+import dev.pharos.testkit.machine.JvmFlags;
 import dev.pharos.testkit.repository.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,7 +49,7 @@ final class PlainContainer implements AutoCloseable {
         variables.put("PHAROS_JAVA_HOME", System.getProperty("java.home"));
         variables.put("PHAROS_REGISTRY_ALLOWED_NETWORKS", AllowedNetworks.LOOPBACK);
         // Also read by the JVMs of commands. For the compiler, see NodeProcess.
-        variables.put("JAVA_TOOL_OPTIONS", place.hosts().jvmFlag() + " -XX:TieredStopAtLevel=1");
+        variables.put("JAVA_TOOL_OPTIONS", place.hosts().jvmFlag() + " " + JvmFlags.shortLived());
         variables.put("SERVER_ADDRESS", place.ip());
         for (String assignment : instructions("ENV")) {
             String[] parts = assignment.split("=", 2);

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.testkit.cluster.FreePorts;
+import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.repository.Repository;
 import java.io.IOException;
 import java.net.URI;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.testkit.cluster.FreePorts;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
+import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.repository.Repository;
 import java.nio.file.Files;
 import java.nio.file.Path;

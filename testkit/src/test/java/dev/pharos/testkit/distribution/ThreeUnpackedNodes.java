@@ -3,8 +3,8 @@ package dev.pharos.testkit.distribution;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.Curl;
-import dev.pharos.testkit.cluster.FreePorts;
 import dev.pharos.testkit.cluster.RaftRoles;
+import dev.pharos.testkit.machine.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

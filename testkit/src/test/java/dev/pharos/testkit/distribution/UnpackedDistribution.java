@@ -3,7 +3,8 @@ package dev.pharos.testkit.distribution;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.server.spi.AllowedNetworks;
-import dev.pharos.testkit.cluster.FreePorts;
+import dev.pharos.testkit.machine.FreePorts;
+import dev.pharos.testkit.machine.JvmFlags;
 import dev.pharos.testkit.repository.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -105,7 +106,7 @@ record UnpackedDistribution(Path folder) {
         ProcessBuilder builder = new ProcessBuilder(words).directory(folder.toFile());
         builder.environment().keySet().retainAll(List.of("PATH", "HOME"));
         builder.environment().put("PHAROS_JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("PHAROS_JAVA_OPTS", "-XX:TieredStopAtLevel=1"); // see NodeProcess
+        builder.environment().put("PHAROS_JAVA_OPTS", JvmFlags.shortLived());
         builder.environment().put("PHAROS_REGISTRY_ALLOWED_NETWORKS", AllowedNetworks.LOOPBACK);
         builder.environment().putAll(variables);
         Path output = Files.createTempFile("output", ".txt");

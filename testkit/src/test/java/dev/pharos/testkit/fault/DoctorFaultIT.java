@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.CliProcess;
 import dev.pharos.testkit.cluster.Curl;
-import dev.pharos.testkit.cluster.Folders;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.cluster.ShiftedClock;
 import dev.pharos.testkit.cluster.TestCertificate;
+import dev.pharos.testkit.machine.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

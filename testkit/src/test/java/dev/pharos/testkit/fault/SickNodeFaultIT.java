@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.CliProcess;
 import dev.pharos.testkit.cluster.Curl;
-import dev.pharos.testkit.cluster.Folders;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.cluster.RaftRoles;
 import dev.pharos.testkit.golden.json.JsonReader;
 import dev.pharos.testkit.golden.json.JsonValue;
+import dev.pharos.testkit.machine.Folders;
 import dev.pharos.testkit.mysql.DatabaseProxy;
 import dev.pharos.testkit.mysql.MariaDb;
 import dev.pharos.testkit.mysql.NacosDatabase;

@@ -2,11 +2,11 @@ package dev.pharos.testkit.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.testkit.cluster.FreePorts;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.golden.replay.ReplayClock;
 import dev.pharos.testkit.golden.replay.ReplayTarget;
 import dev.pharos.testkit.golden.replay.Replayer.Targets;
+import dev.pharos.testkit.machine.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.pharos.testkit.model;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.settings.SettingException;
-import dev.pharos.testkit.cluster.Folders;
+import dev.pharos.testkit.machine.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.pharos.testkit.model;
 
-import dev.pharos.testkit.cluster.FreePorts;
+import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.mysql.MariaDb;
 import java.nio.file.Path;
 import java.util.EnumMap;

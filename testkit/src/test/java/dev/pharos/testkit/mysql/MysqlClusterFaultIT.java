@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.Curl;
-import dev.pharos.testkit.cluster.Folders;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.machine.Folders;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

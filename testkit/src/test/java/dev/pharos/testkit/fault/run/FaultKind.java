@@ -3,12 +3,12 @@ package dev.pharos.testkit.fault.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.testkit.cluster.Folders;
 import dev.pharos.testkit.cluster.NodeNetwork;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.fault.FaultyDisk;
 import dev.pharos.testkit.golden.json.JsonReader;
 import dev.pharos.testkit.golden.json.JsonValue;
+import dev.pharos.testkit.machine.Folders;
 import dev.pharos.testkit.mysql.MariaDb;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.pharos.testkit.fault.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.testkit.cluster.Folders;
+import dev.pharos.testkit.machine.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.pharos.testkit.cluster;
+package dev.pharos.testkit.machine;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,5 +1,6 @@
-package dev.pharos.testkit.cluster;
+package dev.pharos.testkit.client;
 
+import dev.pharos.testkit.machine.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,7 +17,7 @@ import java.util.Set;
  *
  * <p>Thread: any.
  */
-public final class ClassCache {
+final class ClassCache {
     private static final List<String> QUIET = List.of("-Xlog:aot*=off", "-Xlog:cds*=off");
 
     private final Path folder;
@@ -31,7 +32,7 @@ public final class ClassCache {
      *
      * @param listsWanted how many processes must have ended before the cache is made
      */
-    public ClassCache(String name, int listsWanted) {
+    ClassCache(String name, int listsWanted) {
         this.folder = Folders.emptied(Path.of("target", "class-caches", name).toAbsolutePath());
         this.listsWanted = listsWanted;
     }
@@ -39,7 +40,7 @@ public final class ClassCache {
     /**
      * Starts a command of the form {@code java FLAG... -cp JARS ...}, always with the same jars.
      */
-    public Process start(ProcessBuilder builder) throws IOException {
+    Process start(ProcessBuilder builder) throws IOException {
         List<String> command = List.copyOf(builder.command());
         List<String> changed = new ArrayList<>(command);
         changed.addAll(1, QUIET);

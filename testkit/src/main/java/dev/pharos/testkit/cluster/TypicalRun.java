@@ -1,0 +1,140 @@
+package dev.pharos.testkit.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.server.api.grpc.WarmupConnection;
+import dev.pharos.server.spi.AllowedNetworks;
+import dev.pharos.testkit.machine.FreePorts;
+import dev.pharos.testkit.machine.JvmFlags;
+import dev.pharos.testkit.mysql.MariaDb;
+import dev.pharos.testkit.mysql.NacosDatabase;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+
+/**
+ * What most tests do with nodes and commands, for the {@link AotCache}: two nodes with MySQL take
+ * requests over HTTP and gRPC, and the recorded one also runs commands. Nothing is checked; a step
+ * that is refused only leaves its classes out of the cache.
+ */
+final class TypicalRun {
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    private final Path folder;
+    private final int port = FreePorts.forNodes(2);
+
+    TypicalRun(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Returns when the recorded JVM has ended; {@code flags} are for that one. */
+    void run(List<String> flags) throws IOException {
+        try (MariaDb database = MariaDb.start(folder.resolve("database"))) {
+            NacosDatabase.create(database);
+            ServerBuild build = ServerBuild.current();
+            Process other = start(List.of("-cp", build.classpath()), build.main(), 1, database);
+            Process recorded = start(flags, NodeWithCommands.class.getName(), 0, database);
+            try {
+                if (joins(recorded)) {
+                    sendRequests();
+                    typeCommands(recorded, database);
+                }
+                recorded.onExit().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+            } finally {
+                other.destroyForcibly();
+                recorded.destroyForcibly();
+            }
+        }
+    }
+
+    private Process start(List<String> flags, String main, int node, MariaDb database)
+            throws IOException {
+        List<String> command = new ArrayList<>(JvmFlags.java(NodeProcess.HEAP));
+        command.addAll(flags);
+        command.addAll(List.of(main, "start", "--port=" + (port + node), "--data=" + data(node)));
+        command.addAll(List.of("-m", "cluster", "-c", address(0) + "," + address(1)));
+        command.add("--set=pharos.registry.allowed-networks=" + AllowedNetworks.LOOPBACK);
+        command.addAll(List.of(NacosDatabase.clusterFlags(database)));
+        return new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("node" + node + ".log").toFile())
+                .start();
+    }
+
+    /** Returns false if the node has ended instead; the tests then say why nodes do not start. */
+    private boolean joins(Process node) {
+        try (Curl curl = new Curl(address(0))) {
+            Awaitility.await("nodes that record the class cache")
+                    .ignoreException(UncheckedIOException.class)
+                    .atMost(TIMEOUT)
+                    .until(() -> !node.isAlive() || curl.isOneOf(2));
+        }
+        return node.isAlive();
+    }
+
+    private void sendRequests() {
+        String service = ",'namespace':'public','groupName':'g','serviceName':'s'";
+        String config = "'dataId':'d','group':'g','tenant':''";
+        try (WarmupConnection client = new WarmupConnection(port + 1000)) {
+            client.ask("SubscribeServiceRequest", service + ",'subscribe':true");
+            client.ask(
+                    "InstanceRequest",
+                    service + ",'type':'registerInstance','instance':{'ip':'127.0.0.1','port':1}");
+            client.ask(
+                    "ConfigBatchListenRequest",
+                    ",'listen':true,'configListenContexts':[{" + config + ",'md5':''}]");
+            client.ask("ConfigPublishRequest", "," + config + ",'content':'c'");
+            client.ask("ConfigQueryRequest", "," + config);
+            for (int node = 0; node < 2; node++) {
+                sendOverHttp(node);
+            }
+        }
+    }
+
+    private void sendOverHttp(int node) {
+        try (Curl curl = new Curl(address(node))) {
+            String[] instance = {"serviceName", "s", "ip", "127.0.0.1", "port", "2"};
+            for (String method : List.of("POST", "GET", "DELETE")) {
+                curl.send(method, "/v1/ns/instance", instance);
+                curl.send(method, "/v1/ns/service", "serviceName", "kept");
+                curl.send(method, "/v1/cs/configs", "dataId", "e", "group", "g", "content", "c");
+            }
+            curl.send("GET", "/v1/ns/instance/list", "serviceName", "s");
+            curl.send("GET", "/v1/ns/raft/state");
+        }
+    }
+
+    /** The end of the input stops the node. */
+    private void typeCommands(Process node, MariaDb database) throws IOException {
+        String data = "--data=" + data(0);
+        String backup = folder.resolve("backup").toString();
+        Path conf = Files.writeString(folder.resolve("conf"), NacosDatabase.properties(database));
+        List<List<String>> commands =
+                List.of(
+                        List.of("status", data),
+                        List.of("user", "add", "ann", data),
+                        List.of("backup", backup, data),
+                        List.of("restore", backup, "--data=" + data(2)),
+                        List.of("migrate", "check", "--conf=" + conf, "--data=" + data(3)));
+        try (Writer input = node.outputWriter(UTF_8)) {
+            for (List<String> words : commands) {
+                input.write(String.join("\t", words) + "\n");
+            }
+        }
+    }
+
+    private String address(int node) {
+        return "127.0.0.1:" + (port + node);
+    }
+
+    private Path data(int node) {
+        return folder.resolve("data" + node);
+    }
+}
