@@ -1,9 +1,12 @@
 package dev.pharos.server.spi;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Text for operators, in English and in Chinese. */
 public record Phrase(String english, String chinese) {
@@ -37,9 +40,7 @@ public record Phrase(String english, String chinese) {
 
     /** Returns the names in braces, in the order of the English text. */
     public List<String> placeholders() {
-        return PLACEHOLDER
-                .matcher(english + chinese)
-                .results()
+        return Stream.concat(find(english).stream(), find(chinese).stream())
                 .map(one -> one.group(1))
                 .distinct()
                 .toList();
@@ -62,9 +63,25 @@ public record Phrase(String english, String chinese) {
     }
 
     private static String fill(String template, Function<String, String> value) {
-        return PLACEHOLDER
-                .matcher(template)
-                .replaceAll(one -> Matcher.quoteReplacement(value.apply(one.group(1))));
+        StringBuilder text = new StringBuilder();
+        int copied = 0;
+        for (MatchResult one : find(template)) {
+            text.append(template, copied, one.start()).append(value.apply(one.group(1)));
+            copied = one.end();
+        }
+        return text.append(template.substring(copied)).toString();
+    }
+
+    /** Begins each search at a brace, because {@code indexOf} is far quicker than the pattern. */
+    private static List<MatchResult> find(String template) {
+        List<MatchResult> found = new ArrayList<>();
+        Matcher matcher = PLACEHOLDER.matcher(template);
+        int brace = template.indexOf('{');
+        while (brace >= 0 && matcher.find(brace)) {
+            found.add(matcher.toMatchResult());
+            brace = template.indexOf('{', matcher.end());
+        }
+        return found;
     }
 
     @Override
