@@ -239,7 +239,7 @@ public final class NodeProcess implements AutoCloseable {
         try {
             Awaitility.await("node ready")
                     .atMost(READY)
-                    .pollInterval(Duration.ofMillis(20))
+                    .pollInterval(Duration.ofMillis(50))
                     .until(() -> !process.isAlive() || outputSinceLaunch().contains("ready after"));
         } catch (ConditionTimeoutException late) {
             kill();

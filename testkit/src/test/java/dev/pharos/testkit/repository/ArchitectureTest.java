@@ -12,12 +12,14 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * The architecture of {@code core} and {@code server}: which package may use which, and where a
  * library may be used. All packages of {@code server} may use {@code core}.
  */
+@Order(1)
 final class ArchitectureTest {
     // Every package name stands here once; ".." includes the packages below it.
     private static final String CORE = "dev.pharos.core..";

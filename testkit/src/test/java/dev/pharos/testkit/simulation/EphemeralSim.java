@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
  * Simulates the replication of ephemeral instances between several nodes, on one thread and in
  * virtual time, with faults from one seed; {@code -Dseed=} repeats a failure.
  */
-@Order(3)
+@Order(1)
 final class EphemeralSim {
     private static final int SEEDS = 40;
     private static final int LOSING_SEEDS = 15;
