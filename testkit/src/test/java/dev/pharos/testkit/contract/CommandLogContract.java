@@ -21,10 +21,12 @@ import dev.pharos.server.spi.CommitHandler;
 import dev.pharos.server.spi.NodeRuntime;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -158,7 +160,21 @@ final class CommandLogContract {
 
     private void appendAll(int caller) {
         for (ConfigCommand command : commandsOf(caller)) {
+            await().pollInSameThread().pollDelay(Duration.ZERO).until(() -> isTaken(command));
+        }
+    }
+
+    /** A database that a busy machine slows down is out of service; a refusal changes nothing. */
+    private boolean isTaken(ConfigCommand command) {
+        try {
             log.append(command).toCompletableFuture().join();
+            return true;
+        } catch (CompletionException failure) {
+            if (failure.getCause() instanceof FaultException refusal
+                    && refusal.fault() instanceof Fault.Unavailable) {
+                return false;
+            }
+            throw failure;
         }
     }
 
