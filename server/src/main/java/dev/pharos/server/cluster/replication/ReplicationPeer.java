@@ -109,6 +109,11 @@ final class ReplicationPeer {
         return heardMillis;
     }
 
+    /** Returns how long no node has heard it; at most as long as this node has known of it. */
+    long silentMillis(long nowMillis) {
+        return nowMillis - Math.max(heardMillis, heardElsewhereMillis);
+    }
+
     /** Records that its state has been merged. */
     void setMerged() {
         merged = true;
@@ -142,7 +147,7 @@ final class ReplicationPeer {
      * clients connected to it.
      */
     Presence presence(ReplicationSettings settings, long nowMillis) {
-        long missing = nowMillis - Math.max(heardMillis, heardElsewhereMillis);
+        long missing = silentMillis(nowMillis);
         if (isConnected && nowMillis - heardMillis <= settings.timeout().toMillis()) {
             Presence before = isShown() ? Presence.AWAY : Presence.HIDDEN;
             presence = compared ? Presence.PRESENT : before;

@@ -118,7 +118,9 @@ final class ReplicationPeers {
                 peer.memberMillis = now;
             }
             boolean isLeaving = now - peer.memberMillis < LEAVING_MILLIS;
-            if (presence != Presence.PRESENT && allNamed && !member && !isLeaving) {
+            // A node that has just joined may not know all members yet, so others' word counts too.
+            boolean isSilent = peer.silentMillis(now) > settings.timeout().toMillis();
+            if (isSilent && allNamed && !member && !isLeaving) {
                 presence = Presence.LOST;
             } else if (presence == Presence.LOST && member && !hasMajority) {
                 presence = Presence.HIDDEN; // this node itself may be cut off

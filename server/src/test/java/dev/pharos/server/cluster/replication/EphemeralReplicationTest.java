@@ -32,6 +32,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -127,6 +128,28 @@ final class EphemeralReplicationTest {
         assertThat(presence(C)).isEqualTo(Presence.AWAY);
         runtime.pass(Duration.ofSeconds(10));
         assertThat(presence(C)).isEqualTo(Presence.HIDDEN);
+    }
+
+    /** A node that joins in place of another hears of that one before it knows it as a member. */
+    @Test
+    void keepsClientsOfAnUnlistedNodeWhileAPeerHearsIt() {
+        NodeId replaced = new NodeId("d");
+        half.connectionNodes = Set.of(replaced);
+        link.heardNodes =
+                List.of(new ReplicationMessages.HeardNode(new NodeIncarnation(replaced, 1), 2_000));
+        start();
+        link.reached.addAll(Set.of(B, C));
+        runtime.pass(Duration.ofMinutes(1));
+        assertThat(
+                        half.accepted.stream()
+                                .map(nodes -> nodes.peers().get(replaced))
+                                .filter(Objects::nonNull))
+                .extracting(LiveNodes.Peer::presence)
+                .containsOnly(Presence.AWAY);
+
+        link.heardNodes = List.of();
+        runtime.pass(Duration.ofSeconds(6));
+        assertThat(presence(replaced)).isEqualTo(Presence.LOST);
     }
 
     /** It would get no heartbeats, and report every address as silent. */
@@ -271,6 +294,7 @@ final class EphemeralReplicationTest {
         final List<LiveNodes> accepted = new ArrayList<>();
         final List<LiveNodes> refused = new ArrayList<>();
         final List<Set<NodeId>> settled = new ArrayList<>();
+        Set<NodeId> connectionNodes = Set.of();
         boolean busy;
         int merged;
         long lastReturnMillis = Long.MIN_VALUE / 2;
@@ -291,7 +315,7 @@ final class EphemeralReplicationTest {
                 return CompletableFuture.failedStage(new FaultException(new Fault.Busy("half", 1)));
             }
             accepted.add(liveNodes);
-            return CompletableFuture.completedStage(Set.of());
+            return CompletableFuture.completedStage(connectionNodes);
         }
 
         @Override
