@@ -87,6 +87,15 @@ final class RedirectClientIT {
                     move(cut, followers.getLast());
                     await().atMost(SOON).until(() -> !connections(follower).isEmpty());
                 }
+                // An election on a busy machine may have moved the lead since the start.
+                await().atMost(SOON)
+                        .until(
+                                () -> {
+                                    if (cluster.awaitLeader() != leader) {
+                                        transferLead(follower, leader);
+                                    }
+                                    return cluster.awaitLeader() == leader;
+                                });
                 int behind = cluster.nodes().indexOf(followers.getFirst());
                 int leading = cluster.nodes().indexOf(leader);
                 network.cut(behind, leading);
