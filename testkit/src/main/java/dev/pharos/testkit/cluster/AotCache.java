@@ -4,7 +4,6 @@ import dev.pharos.testkit.machine.Folders;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,8 +36,11 @@ final class AotCache {
     private static List<String> make() {
         try {
             return record().orElse(List.of("-cp", CLASSPATH));
-        } catch (IOException failure) {
-            throw new UncheckedIOException("class cache", failure);
+        } catch (IOException | RuntimeException failure) {
+            // Only slower: tests that need no database also run on a machine without one.
+            System.err.println(
+                    "nodes start without a class cache (see " + FOLDER + "): " + failure);
+            return List.of("-cp", CLASSPATH);
         }
     }
 

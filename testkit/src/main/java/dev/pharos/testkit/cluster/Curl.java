@@ -118,7 +118,7 @@ public final class Curl implements AutoCloseable {
     }
 
     /** Returns whether the node takes part, and sees so many living members that vote. */
-    public boolean isOneOf(int members) {
+    public boolean isInClusterOf(int members) {
         return send("GET", "/serverlist").body().lines().count() == members && takesPart();
     }
 

@@ -110,7 +110,7 @@ public final class NodeCluster implements AutoCloseable {
         try (Curl curl = new Curl(node.address())) {
             Awaitility.await(node.address() + " is a member")
                     .atMost(TIMEOUT)
-                    .until(() -> curl.isOneOf(nodes.size()));
+                    .until(() -> curl.isInClusterOf(nodes.size()));
         }
     }
 

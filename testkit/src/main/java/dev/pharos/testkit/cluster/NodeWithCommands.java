@@ -24,9 +24,12 @@ final class NodeWithCommands {
 
     private static void runCommands() {
         PrintWriter out = new PrintWriter(System.out, true, UTF_8);
-        new BufferedReader(new InputStreamReader(System.in, UTF_8))
-                .lines()
-                .forEach(line -> CliMain.run(out, out, line.split("\t")));
-        System.exit(0);
+        try {
+            new BufferedReader(new InputStreamReader(System.in, UTF_8))
+                    .lines()
+                    .forEach(line -> CliMain.run(out, out, line.split("\t")));
+        } finally {
+            System.exit(0);
+        }
     }
 }

@@ -21,68 +21,75 @@ import org.awaitility.Awaitility;
 
 /**
  * What most tests do with nodes and commands, for the {@link AotCache}: two nodes with MySQL take
- * requests over HTTP and gRPC, and the recorded one also runs commands. Nothing is checked; a step
- * that is refused only leaves its classes out of the cache.
+ * requests over HTTP and gRPC, and the recorded one also runs commands. Answers are not checked; a
+ * step that is refused only leaves its classes out of the cache.
  */
 final class TypicalRun {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
+    /** Index of the recorded node. */
+    private static final int RECORDED = 1;
+
     private final Path folder;
     private final int port = FreePorts.forNodes(2);
+    private final List<Process> nodes = new ArrayList<>();
 
     TypicalRun(Path folder) {
         this.folder = folder;
     }
 
-    /** Returns when the recorded JVM has ended; {@code flags} are for that one. */
+    /**
+     * Returns when the recorded JVM has ended; {@code flags} are for that one. Fails: when the
+     * database or a node does not start or answer.
+     */
     void run(List<String> flags) throws IOException {
         try (MariaDb database = MariaDb.start(folder.resolve("database"))) {
             NacosDatabase.create(database);
             ServerBuild build = ServerBuild.current();
-            Process other = start(List.of("-cp", build.classpath()), build.main(), 1, database);
-            Process recorded = start(flags, NodeWithCommands.class.getName(), 0, database);
             try {
-                if (joins(recorded)) {
-                    sendRequests();
-                    typeCommands(recorded, database);
-                }
+                start(List.of("-cp", build.classpath()), build.main(), database);
+                Process recorded = start(flags, NodeWithCommands.class.getName(), database);
+                awaitCluster();
+                sendRequests();
+                typeCommands(recorded, database);
                 recorded.onExit().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
             } finally {
-                other.destroyForcibly();
-                recorded.destroyForcibly();
+                nodes.forEach(Process::destroyForcibly);
             }
         }
     }
 
-    private Process start(List<String> flags, String main, int node, MariaDb database)
-            throws IOException {
+    private Process start(List<String> flags, String main, MariaDb database) throws IOException {
+        int node = nodes.size();
         List<String> command = new ArrayList<>(JvmFlags.java(NodeProcess.HEAP));
         command.addAll(flags);
         command.addAll(List.of(main, "start", "--port=" + (port + node), "--data=" + data(node)));
         command.addAll(List.of("-m", "cluster", "-c", address(0) + "," + address(1)));
         command.add("--set=pharos.registry.allowed-networks=" + AllowedNetworks.LOOPBACK);
         command.addAll(List.of(NacosDatabase.clusterFlags(database)));
-        return new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("node" + node + ".log").toFile())
-                .start();
+        Process process =
+                new ProcessBuilder(command)
+                        .redirectErrorStream(true)
+                        .redirectOutput(folder.resolve("node" + node + ".log").toFile())
+                        .start();
+        nodes.add(process);
+        return process;
     }
 
-    /** Returns false if the node has ended instead; the tests then say why nodes do not start. */
-    private boolean joins(Process node) {
-        try (Curl curl = new Curl(address(0))) {
+    private void awaitCluster() {
+        try (Curl curl = new Curl(address(RECORDED))) {
             Awaitility.await("nodes that record the class cache")
                     .ignoreException(UncheckedIOException.class)
+                    .failFast("a node has ended", () -> !nodes.stream().allMatch(Process::isAlive))
                     .atMost(TIMEOUT)
-                    .until(() -> !node.isAlive() || curl.isOneOf(2));
+                    .until(() -> curl.isInClusterOf(2));
         }
-        return node.isAlive();
     }
 
     private void sendRequests() {
         String service = ",'namespace':'public','groupName':'g','serviceName':'s'";
         String config = "'dataId':'d','group':'g','tenant':''";
-        try (WarmupConnection client = new WarmupConnection(port + 1000)) {
+        try (WarmupConnection client = new WarmupConnection(port + RECORDED + 1000)) {
             client.ask("SubscribeServiceRequest", service + ",'subscribe':true");
             client.ask(
                     "InstanceRequest",
@@ -113,7 +120,7 @@ final class TypicalRun {
 
     /** The end of the input stops the node. */
     private void typeCommands(Process node, MariaDb database) throws IOException {
-        String data = "--data=" + data(0);
+        String data = "--data=" + data(RECORDED);
         String backup = folder.resolve("backup").toString();
         Path conf = Files.writeString(folder.resolve("conf"), NacosDatabase.properties(database));
         List<List<String>> commands =

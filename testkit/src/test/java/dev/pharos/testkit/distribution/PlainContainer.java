@@ -48,7 +48,7 @@ final class PlainContainer implements AutoCloseable {
         this.place = place;
         variables.put("PHAROS_JAVA_HOME", System.getProperty("java.home"));
         variables.put("PHAROS_REGISTRY_ALLOWED_NETWORKS", AllowedNetworks.LOOPBACK);
-        // Also read by the JVMs of commands. For the compiler, see NodeProcess.
+        // Also read by the JVMs of commands.
         variables.put("JAVA_TOOL_OPTIONS", place.hosts().jvmFlag() + " " + JvmFlags.shortLived());
         variables.put("SERVER_ADDRESS", place.ip());
         for (String assignment : instructions("ENV")) {

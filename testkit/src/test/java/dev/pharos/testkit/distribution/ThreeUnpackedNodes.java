@@ -60,7 +60,7 @@ record ThreeUnpackedNodes(List<UnpackedNode> unpackedNodes) implements AutoClose
             unpackedNode.start();
         }
         for (UnpackedNode unpackedNode : unpackedNodes) {
-            await().until(() -> unpackedNode.curl().isOneOf(unpackedNodes.size()));
+            await().until(() -> unpackedNode.curl().isInClusterOf(unpackedNodes.size()));
         }
     }
 
