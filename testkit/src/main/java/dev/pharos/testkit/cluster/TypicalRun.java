@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 
 /**
- * What most tests do with nodes and commands, for the {@link AotCache}: two nodes with MySQL take
+ * Typical use of nodes and commands, recorded for the {@link AotCache}: two nodes with MySQL take
  * requests over HTTP and gRPC, and the recorded one also runs commands. Answers are not checked; a
  * step that is refused only leaves its classes out of the cache.
  */

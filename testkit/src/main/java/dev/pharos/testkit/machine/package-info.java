@@ -1,4 +1,4 @@
-/** What tests take from the machine: folders, ports and JVMs. */
+/** Folders, free ports and JVM flags for the processes that tests start. */
 @NullMarked
 package dev.pharos.testkit.machine;
 
