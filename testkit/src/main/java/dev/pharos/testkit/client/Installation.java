@@ -82,7 +82,6 @@ final class Installation {
                         .directory(folder.toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(log.toFile());
-        builder.environment().put("GOTOOLCHAIN", "local"); // no download of another Go
         builder.environment().remove("PYTHONDONTWRITEBYTECODE"); // see SdkBuild.python
         if (exitCode(builder.start()) == 0) {
             return Optional.empty();

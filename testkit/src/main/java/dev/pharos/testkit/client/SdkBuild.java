@@ -21,7 +21,7 @@ final class SdkBuild {
             new Tool(
                     "Python 3.10 or newer", "Python 3\\.[1-9]\\d", List.of("python3", "--version"));
 
-    /** One pip for all environments, because installing pip takes longer than most of them. */
+    /** One pip and one setuptools for all environments: installing them takes longer than most. */
     private static final SdkBuild PIP =
             new SdkBuild(
                     new Installation("python", "pip"),
@@ -33,6 +33,7 @@ final class SdkBuild {
                                     "target/pip/bin/pip",
                                     "install",
                                     "--no-compile",
+                                    "--disable-pip-version-check",
                                     "--retries=2",
                                     "--requirement=pip/requirements.txt")),
                     List.of());
@@ -49,10 +50,10 @@ final class SdkBuild {
                             "go1\\.(2[1-9]|[3-9]\\d)",
                             List.of("go", "version")),
                     Optional.empty(),
-                    List.of(List.of("go", "mod", "download")),
+                    List.of(List.of("./go.sh", "mod", "download")),
                     List.of(
-                            List.of("go", "build", "-o", "target/", "./sdk1", "./sdk2"),
-                            List.of("go", "vet", "./driver", "./sdk1", "./sdk2")));
+                            List.of("./go.sh", "build", "-o", "target/", "./sdk1", "./sdk2"),
+                            List.of("./go.sh", "vet", "./driver", "./sdk1", "./sdk2")));
     private static final SdkBuild RUST =
             new SdkBuild(
                     new Installation("rust", "."),
@@ -113,8 +114,11 @@ final class SdkBuild {
                         List.of("python3", "-m", "venv", "--clear", "--without-pip", environment),
                         List.of(
                                 "target/pip/bin/pip",
-                                "--python=" + environment,
                                 "install",
+                                "--prefix=" + environment,
+                                "--ignore-installed",
+                                "--no-build-isolation",
+                                "--no-warn-script-location",
                                 "--no-compile",
                                 "--no-deps",
                                 "--disable-pip-version-check",

@@ -42,7 +42,7 @@ final class DriverStyleTest {
     @Test
     void goExamplePassesVet() throws Exception {
         assumeThat(SdkBuild.go().missing()).as("Go and its SDK are installed").isEmpty();
-        assertPasses(Example.GO.folder(), "go", "vet", ".");
+        assertPasses(Example.GO.folder(), SdkBuild.go().file("go.sh"), "vet", ".");
     }
 
     private static void assertPasses(Path folder, String... linter) throws Exception {

@@ -74,12 +74,14 @@ enum Example {
         };
     }
 
-    /** Returns the command that downloads its libraries, which it cannot do where it is run. */
+    /**
+     * Returns the command that downloads and builds its libraries; where it is run, it is offline.
+     */
     String download() {
         return switch (this) {
             case SPRING_CLOUD, DUBBO -> "mvn --batch-mode --quiet package";
             case PYTHON -> "python3 -m venv .venv && .venv/bin/pip install -r requirements.txt";
-            case GO -> "go mod download";
+            case GO -> "go build -o /dev/null .";
         };
     }
 }
