@@ -24,6 +24,9 @@ export function openBrowser(): Promise<Browser> {
   return chromium.launch({
     executablePath: found.toString().trim(),
     args: [
+      '--disable-gpu',
+      // A page lives for seconds, in which optimizing its scripts costs more than it gains.
+      '--js-flags=--disable-optimizing-compilers',
       '--disable-quic',
       '--no-first-run',
       '--disable-background-networking',

@@ -8,6 +8,7 @@ export default defineConfig({
   test: {
     include: ['tests/*.browser.ts'],
     fileParallelism: false,
+    isolate: false, // loads Playwright once for all files
     testTimeout: TIMEOUT_MILLIS,
     hookTimeout: TIMEOUT_MILLIS,
     bail: 1,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.testkit.machine.FreePorts;
+import dev.pharos.testkit.machine.JvmFlags;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -305,6 +306,7 @@ final class ScriptTest {
         command.addAll(List.of(words));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("PHAROS_JAVA_HOME", java);
+        builder.environment().put("PHAROS_JAVA_OPTS", JvmFlags.shortLived());
         builder.environment().put("SERVER_ADDRESS", "127.0.0.1");
         builder.environment().put("PHAROS_REGISTRY_ALLOWED_NETWORKS", AllowedNetworks.LOOPBACK);
         builder.environment().remove("PHAROS_DATA");
