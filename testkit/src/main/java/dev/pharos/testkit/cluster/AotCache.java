@@ -3,21 +3,17 @@ package dev.pharos.testkit.cluster;
 import dev.pharos.testkit.machine.Folders;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 
 /**
- * Ahead-of-time cache (JEP 483) of the classes that nodes and commands use, with which they need
- * half the CPU time. The first test that starts one of them waits until the cache is recorded.
+ * Ahead-of-time cache (JEP 483) of the classes that nodes use, with which they need half the CPU
+ * time. The first test that starts one waits until the cache is recorded.
  */
 final class AotCache {
     private static final Path FOLDER = Path.of("target", "cache").toAbsolutePath();
@@ -51,29 +47,14 @@ final class AotCache {
         }
         // The cache of another build cannot be read.
         Path cache = Folders.emptied(FOLDER).resolve("node.aot");
-        // A cache only fits the classpath that it was recorded with.
-        String classpath = CLASSPATH + File.pathSeparator + jarOf(NodeWithCommands.class);
-        List<String> recording = new ArrayList<>(with("-XX:AOTCacheOutput=" + cache, classpath));
+        List<String> recording = new ArrayList<>(with("-XX:AOTCacheOutput=" + cache));
         // With profiles of methods, each JVM would compile them at its start.
         recording.add("-XX:-AOTRecordTraining");
         new TypicalRun(FOLDER).run(recording);
-        return Files.exists(cache)
-                ? Optional.of(with("-XX:AOTCache=" + cache, classpath))
-                : Optional.empty();
+        return Files.exists(cache) ? Optional.of(with("-XX:AOTCache=" + cache)) : Optional.empty();
     }
 
-    private static Path jarOf(Class<?> type) throws IOException {
-        Path file = FOLDER.resolve("main.jar");
-        String entry = type.getName().replace('.', '/') + ".class";
-        try (InputStream bytes = Objects.requireNonNull(type.getResourceAsStream("/" + entry));
-                JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file))) {
-            jar.putNextEntry(new JarEntry(entry));
-            bytes.transferTo(jar);
-        }
-        return file;
-    }
-
-    private static List<String> with(String flag, String classpath) {
-        return Stream.concat(QUIET.stream(), Stream.of(flag, "-cp", classpath)).toList();
+    private static List<String> with(String flag) {
+        return Stream.concat(QUIET.stream(), Stream.of(flag, "-cp", CLASSPATH)).toList();
     }
 }

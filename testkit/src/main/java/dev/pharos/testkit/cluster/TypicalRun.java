@@ -1,7 +1,5 @@
 package dev.pharos.testkit.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.pharos.server.api.grpc.WarmupConnection;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.testkit.machine.FreePorts;
@@ -10,8 +8,6 @@ import dev.pharos.testkit.mysql.MariaDb;
 import dev.pharos.testkit.mysql.NacosDatabase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.io.Writer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,9 +16,9 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 
 /**
- * Typical use of nodes and commands, recorded for the {@link AotCache}: two nodes with MySQL take
- * requests over HTTP and gRPC, and the recorded one also runs commands. Answers are not checked; a
- * step that is refused only leaves its classes out of the cache.
+ * Typical use of a node, recorded for the {@link AotCache}: two nodes with MySQL take requests over
+ * HTTP and gRPC. Answers are not checked; a step that is refused only leaves its classes out of the
+ * cache.
  */
 final class TypicalRun {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
@@ -45,13 +41,12 @@ final class TypicalRun {
     void run(List<String> flags) throws IOException {
         try (MariaDb database = MariaDb.start(folder.resolve("database"))) {
             NacosDatabase.create(database);
-            ServerBuild build = ServerBuild.current();
             try {
-                start(List.of("-cp", build.classpath()), build.main(), database);
-                Process recorded = start(flags, NodeWithCommands.class.getName(), database);
+                start(List.of("-cp", ServerBuild.current().classpath()), database);
+                Process recorded = start(flags, database);
                 awaitCluster();
                 sendRequests();
-                typeCommands(recorded, database);
+                recorded.destroy();
                 recorded.onExit().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
             } finally {
                 nodes.forEach(Process::destroyForcibly);
@@ -59,11 +54,12 @@ final class TypicalRun {
         }
     }
 
-    private Process start(List<String> flags, String main, MariaDb database) throws IOException {
+    private Process start(List<String> flags, MariaDb database) throws IOException {
         int node = nodes.size();
         List<String> command = new ArrayList<>(JvmFlags.java(NodeProcess.HEAP));
         command.addAll(flags);
-        command.addAll(List.of(main, "start", "--port=" + (port + node), "--data=" + data(node)));
+        command.add(ServerBuild.current().main());
+        command.addAll(List.of("start", "--port=" + (port + node), "--data=" + data(node)));
         command.addAll(List.of("-m", "cluster", "-c", address(0) + "," + address(1)));
         command.add("--set=pharos.registry.allowed-networks=" + AllowedNetworks.LOOPBACK);
         command.addAll(List.of(NacosDatabase.clusterFlags(database)));
@@ -115,25 +111,6 @@ final class TypicalRun {
             }
             curl.send("GET", "/v1/ns/instance/list", "serviceName", "s");
             curl.send("GET", "/v1/ns/raft/state");
-        }
-    }
-
-    /** The end of the input stops the node. */
-    private void typeCommands(Process node, MariaDb database) throws IOException {
-        String data = "--data=" + data(RECORDED);
-        String backup = folder.resolve("backup").toString();
-        Path conf = Files.writeString(folder.resolve("conf"), NacosDatabase.properties(database));
-        List<List<String>> commands =
-                List.of(
-                        List.of("status", data),
-                        List.of("user", "add", "ann", data),
-                        List.of("backup", backup, data),
-                        List.of("restore", backup, "--data=" + data(2)),
-                        List.of("migrate", "check", "--conf=" + conf, "--data=" + data(3)));
-        try (Writer input = node.outputWriter(UTF_8)) {
-            for (List<String> words : commands) {
-                input.write(String.join("\t", words) + "\n");
-            }
         }
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.client.ShippedProxy.Kind;
-import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
@@ -119,7 +119,7 @@ final class MaintenanceClientIT {
 
     private static void restart(NodeProcess node, List<BusyClient> clients) {
         assertThat(pharos(node, "drain"))
-                .isEqualTo(new CliProcess.Result(0, "drained; the node can be stopped"));
+                .isEqualTo(new Cli.Result(0, "drained; the node can be stopped"));
         try (Curl curl = new Curl(node.address())) {
             assertThat(curl.send("GET", READINESS).statusCode()).isEqualTo(503);
             assertThat(RaftRoles.seenBy(curl).leader().orElseThrow().address())
@@ -133,8 +133,8 @@ final class MaintenanceClientIT {
         clients.forEach(client -> client.awaitRounds(4));
     }
 
-    private static CliProcess.Result pharos(NodeProcess node, String command) {
-        return CliProcess.types(command, "--data", node.folder().resolve("data").toString());
+    private static Cli.Result pharos(NodeProcess node, String command) {
+        return Cli.types(command, "--data", node.folder().resolve("data").toString());
     }
 
     private static void underLoad(

@@ -2,7 +2,7 @@ package dev.pharos.testkit.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.cluster.TestCertificate;
 import java.nio.file.Path;
@@ -67,8 +67,7 @@ final class TlsClientIT {
 
     @Test
     void servesTheCommandLineOfItsFolder() {
-        CliProcess.Result status =
-                CliProcess.types("status", "--data", node.folder().resolve("data").toString());
+        Cli.Result status = Cli.types("status", "--data", node.folder().resolve("data").toString());
 
         assertThat(status.text()).contains("UP");
         assertThat(status.status()).isZero();

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.testkit.client.ClientProcess;
 import dev.pharos.testkit.client.ClientRelease;
 import dev.pharos.testkit.client.ClientWorkspace;
-import dev.pharos.testkit.cluster.CliProcess.Result;
+import dev.pharos.testkit.cluster.Cli.Result;
 import dev.pharos.testkit.cluster.NodeProcess.Site;
 import dev.pharos.testkit.machine.Folders;
 import dev.pharos.testkit.machine.FreePorts;
@@ -233,6 +233,6 @@ final class MembershipFaultIT {
     private Result pharos(int node, String... words) {
         List<String> all = new ArrayList<>(List.of(words));
         all.addAll(List.of("--data", nodes.get(node).folder().resolve("data").toString()));
-        return CliProcess.types(all.toArray(String[]::new));
+        return Cli.types(all.toArray(String[]::new));
     }
 }

@@ -70,12 +70,7 @@ final class ServiceHistoryFaultIT {
                                         .startsWith("UNHEALTHY CHECK_ELSEWHERE");
                             });
             assertThat(
-                            CliProcess.types(
-                                            "service",
-                                            "history",
-                                            "dead",
-                                            "--server",
-                                            follower.address())
+                            Cli.types("service", "history", "dead", "--server", follower.address())
                                     .text())
                     .contains(
                             "unhealthy",

@@ -3,7 +3,7 @@ package dev.pharos.testkit.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.bootstrap.folder.DataFolder;
-import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
@@ -91,12 +91,10 @@ final class RollingUpgradeFaultIT {
                 .untilAsserted(
                         () ->
                                 assertThat(
-                                                CliProcess.types(
-                                                                "user", "reset", "nacos", "--data",
-                                                                data)
+                                                Cli.types("user", "reset", "nacos", "--data", data)
                                                         .text())
                                         .contains("user nacos, password "));
-        assertThat(CliProcess.types("audit", "--data", data).text())
+        assertThat(Cli.types("audit", "--data", data).text())
                 .contains("create the first administrator nacos");
     }
 

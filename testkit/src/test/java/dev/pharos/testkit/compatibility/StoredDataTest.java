@@ -2,7 +2,7 @@ package dev.pharos.testkit.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.golden.json.JsonReader;
@@ -118,8 +118,8 @@ final class StoredDataTest {
     private static void restore(Path stored, NodeProcess node) {
         node.stop();
         String data = node.folder().resolve("data").toString();
-        CliProcess.Result restored =
-                CliProcess.types(
+        Cli.Result restored =
+                Cli.types(
                         "restore", stored.resolve("backup").toString(), "--data", data, "--force");
         assertThat(restored.status()).as(restored.text()).isZero();
         node.restart();

@@ -2,7 +2,7 @@ package dev.pharos.testkit.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeProcess;
 import java.io.IOException;
@@ -169,7 +169,7 @@ final class BackupFaultIT {
     }
 
     private static String runCli(int status, String... words) throws IOException {
-        CliProcess.Result result = CliProcess.types(words);
+        Cli.Result result = Cli.types(words);
         assertThat(result.status()).as(result.text()).isEqualTo(status);
         return result.text();
     }

@@ -3,7 +3,7 @@ package dev.pharos.testkit.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
@@ -80,11 +80,10 @@ final class ClusterFormationFaultIT {
     private static void restoreFromTheLastNode(NodeCluster cluster) throws IOException {
         NodeProcess last = cluster.follower();
         cluster.nodes().forEach(NodeProcess::kill);
-        CliProcess.Result result = backUp(last);
+        Cli.Result result = backUp(last);
         assertThat(result.status()).as(result.text()).isZero();
         assertThat(result.text()).contains("this backup has the state of one node of a cluster");
-        CliProcess.Result restored =
-                CliProcess.types("restore", backup(last), "--data", data(last), "--force");
+        Cli.Result restored = Cli.types("restore", backup(last), "--data", data(last), "--force");
         assertThat(restored.status()).as(restored.text()).isZero();
         for (NodeProcess lost : cluster.nodes()) {
             if (lost != last) {
@@ -100,8 +99,8 @@ final class ClusterFormationFaultIT {
         await().until(() -> roles(last).peers().size() == 3);
     }
 
-    private static CliProcess.Result backUp(NodeProcess node) {
-        return CliProcess.types("backup", backup(node), "--data", data(node));
+    private static Cli.Result backUp(NodeProcess node) {
+        return Cli.types("backup", backup(node), "--data", data(node));
     }
 
     private static String backup(NodeProcess node) {
@@ -168,7 +167,7 @@ final class ClusterFormationFaultIT {
                                             .contains("asks for the secret of its cluster"));
             second.kill();
 
-            CliProcess.Result token = CliProcess.types("cluster", "token", "--data", data(first));
+            Cli.Result token = Cli.types("cluster", "token", "--data", data(first));
             assertThat(token.text()).matches("pharos\\.cluster\\.secret=[0-9a-f]{48}");
             Files.writeString(settings, cluster + token.text());
             second.restart();

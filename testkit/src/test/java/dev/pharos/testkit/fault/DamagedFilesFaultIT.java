@@ -3,7 +3,7 @@ package dev.pharos.testkit.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,8 +61,7 @@ final class DamagedFilesFaultIT {
             node.restart();
             Path backup = folder.resolve("some.backup");
             String data = node.folder().resolve("data").toString();
-            assertThat(CliProcess.types("backup", backup.toString(), "--data", data).status())
-                    .isZero();
+            assertThat(Cli.types("backup", backup.toString(), "--data", data).status()).isZero();
             node.kill();
             Path state = only(node, "raft/snapshots", "state");
             byte[] bytes = Files.readAllBytes(state);

@@ -3,7 +3,7 @@ package dev.pharos.testkit.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.NodeProcess;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -90,11 +90,11 @@ final class DiskSpaceGuardFaultIT {
         assertThat(calls.get("/v1/cs/health")).startsWith("DOWN:no space left for ");
         assertThat(calls.get("/actuator/health/durable")).startsWith("{\"status\":\"DOWN\",");
         String data = node.folder().resolve("data").toString();
-        assertThat(CliProcess.types("status", "--data", data).text())
+        assertThat(Cli.types("status", "--data", data).text())
                 .containsPattern("up +no +standalone")
                 .contains("durable writes are refused: no space left for ");
-        assertThat(CliProcess.types("status", "--data", data).status()).isZero();
-        assertThat(CliProcess.types("status", "--durable", "--data", data).status()).isEqualTo(1);
+        assertThat(Cli.types("status", "--data", data).status()).isZero();
+        assertThat(Cli.types("status", "--durable", "--data", data).status()).isEqualTo(1);
     }
 
     /**

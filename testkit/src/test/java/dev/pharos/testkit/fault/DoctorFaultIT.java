@@ -3,7 +3,7 @@ package dev.pharos.testkit.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
@@ -34,7 +34,7 @@ final class DoctorFaultIT {
                                 disk.folder().resolve("node"),
                                 "--set",
                                 "pharos.logs=" + HOME.resolve("logs"))) {
-            assertThat(doctor(node)).isEqualTo(new CliProcess.Result(0, "no findings"));
+            assertThat(doctor(node)).isEqualTo(new Cli.Result(0, "no findings"));
             disk.leave((15 << 20) / SmallDisk.PAGE_BYTES);
             awaitFinding(node, "disk-nearly-full");
             disk.leave(256);
@@ -71,9 +71,7 @@ final class DoctorFaultIT {
                         "--set=nacos.remote.server.rpc.tls.compatibility=false",
                         "--set=nacos.remote.server.rpc.tls.certChainFile=" + certificate.chain(),
                         "--set=nacos.remote.server.rpc.tls.certPrivateKey=" + certificate.key())) {
-            assertThat(
-                            CliProcess.types("doctor", "--language=en", "--server", node.address())
-                                    .text())
+            assertThat(Cli.types("doctor", "--language=en", "--server", node.address()).text())
                     .doesNotContain("-unreachable", "plain-text-accepted", "pharos:");
         }
     }
@@ -126,7 +124,7 @@ final class DoctorFaultIT {
             cluster.nodes().forEach(DoctorFaultIT::awaitNone);
 
             NodeProcess drained = others.getFirst();
-            await().until(() -> CliProcess.types("drain", data(drained)).status() == 0);
+            await().until(() -> Cli.types("drain", data(drained)).status() == 0);
             awaitFinding(drained, "node-draining");
             runCommands(doctor(drained).text(), drained);
             cluster.nodes().forEach(DoctorFaultIT::awaitNone);
@@ -184,9 +182,8 @@ final class DoctorFaultIT {
                                             word.endsWith(".backup")
                                                     ? node.folder().resolve(word).toString()
                                                     : word);
-            CliProcess.Result result =
-                    CliProcess.types(
-                            Stream.concat(words, Stream.of(data(node))).toArray(String[]::new));
+            Cli.Result result =
+                    Cli.types(Stream.concat(words, Stream.of(data(node))).toArray(String[]::new));
             assertThat(result.status()).as(result.text()).isZero();
         }
     }
@@ -196,8 +193,8 @@ final class DoctorFaultIT {
         node.restart();
     }
 
-    private static CliProcess.Result doctor(NodeProcess node) {
-        return CliProcess.types("doctor", "--language=en", data(node));
+    private static Cli.Result doctor(NodeProcess node) {
+        return Cli.types("doctor", "--language=en", data(node));
     }
 
     private static String data(NodeProcess node) {

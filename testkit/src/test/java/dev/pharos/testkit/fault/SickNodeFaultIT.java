@@ -3,7 +3,7 @@ package dev.pharos.testkit.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
@@ -141,7 +141,7 @@ final class SickNodeFaultIT {
         for (NodeProcess node : cluster.nodes()) {
             awaitTrouble(node, sick, "no space left");
         }
-        assertThat(CliProcess.types("status", "--server", others.getFirst().address()).text())
+        assertThat(Cli.types("status", "--server", others.getFirst().address()).text())
                 .contains("node " + sick.address() + ": no space left");
 
         others.forEach(NodeProcess::freeze);

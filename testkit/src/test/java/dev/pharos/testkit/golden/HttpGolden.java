@@ -2,28 +2,32 @@ package dev.pharos.testkit.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.EmbeddedNode;
 import dev.pharos.testkit.golden.replay.ReplayClock;
 import dev.pharos.testkit.golden.replay.ReplayTarget;
 import dev.pharos.testkit.golden.replay.Replayer.Targets;
+import dev.pharos.testkit.machine.Folders;
 import dev.pharos.testkit.machine.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -35,8 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>{@code -Dgolden=10,2} runs only the scenarios whose names begin so.
  */
 @TestInstance(Lifecycle.PER_CLASS)
-@Execution(ExecutionMode.CONCURRENT)
-@Order(3)
+@Order(1)
 final class HttpGolden {
     private static final Path FOLDER = Path.of("target", "golden");
 
@@ -50,23 +53,23 @@ final class HttpGolden {
     /** Minimum of steps that are equal or differ for a reason in the list. Unit: percent. */
     private static final double EXPLAINED_MIN = 97;
 
-    /** Settings of the recorded servers: their address, and which details they show. */
-    private static final List<String> AS_RECORDED =
-            List.of(
-                    "--set=nacos.server.ip=127.0.0.1",
-                    "--set=management.endpoints.web.exposure.include=health",
-                    "--set=pharos.auth.first-admin=false");
+    /** Setting of the recorded servers: which details they show. */
+    private static final Map<String, String> AS_RECORDED =
+            Map.of("management.endpoints.web.exposure.include", "health");
 
-    private static final List<String> WITHOUT_LOGIN =
-            List.of(
-                    "--set=nacos.core.auth.admin.enabled=false",
-                    "--set=nacos.core.auth.console.enabled=false");
+    private static final Map<String, String> WITHOUT_LOGIN =
+            Map.of(
+                    "nacos.core.auth.admin.enabled", "false",
+                    "nacos.core.auth.console.enabled", "false");
 
-    private static final List<String> WITH_LOGIN =
-            List.of(
-                    "--set=nacos.core.auth.enabled=true",
-                    "--set=nacos.core.auth.server.identity.key=nacosIdKey",
-                    "--set=nacos.core.auth.server.identity.value=nacosIdValue");
+    private static final Map<String, String> WITH_LOGIN =
+            Map.of(
+                    "nacos.core.auth.enabled", "true",
+                    "nacos.core.auth.server.identity.key", "nacosIdKey",
+                    "nacos.core.auth.server.identity.value", "nacosIdValue");
+
+    /** Scenarios mostly wait, so they get threads of their own instead of those of JUnit. */
+    private static final int AT_ONCE = 8;
 
     /** Accounts have no caches, for which the scenarios with logins wait. */
     private static final Duration WITH_LOGIN_PAUSE = Duration.ofMillis(200);
@@ -78,6 +81,10 @@ final class HttpGolden {
     private static final int REPEATS = 3;
 
     private final Map<String, ScenarioResult> results = new ConcurrentSkipListMap<>();
+    private final Map<String, Future<Played>> playing = new HashMap<>();
+
+    /** The best result of a scenario, and the faults that each repetition had. */
+    private record Played(ScenarioResult best, List<String> faults) {}
 
     static Stream<String> scenarios() {
         List<String> wanted = List.of(System.getProperty("golden", "").split(",", -1));
@@ -85,11 +92,30 @@ final class HttpGolden {
                 .filter(name -> wanted.stream().anyMatch(name::startsWith));
     }
 
-    /** A difference is one that remains when the scenario is repeated, see {@link #REPEATS}. */
+    @BeforeAll
+    void begin() throws IOException {
+        Files.createDirectories(FOLDER);
+        ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
+        scenarios().forEach(name -> playing.put(name, threads.submit(() -> repeat(name))));
+        threads.shutdown();
+    }
+
     @ParameterizedTest(name = "{0}")
     @MethodSource("scenarios")
-    void answersLikeRealServers(String scenario) throws IOException, InterruptedException {
-        Files.createDirectories(FOLDER);
+    void answersLikeRealServers(String scenario) throws Exception {
+        Played played = playing.get(scenario).get();
+        ScenarioResult best = played.best();
+        results.put(scenario, best);
+        Path details = FOLDER.resolve(scenario + ".txt");
+        Files.writeString(details, best.details());
+        assertThat(played.faults()).as(scenario + ", see testkit/" + details).isEmpty();
+        assertThat(OutcomeCounts.of(best.results()).share())
+                .as("percent of equal steps in %s", scenario)
+                .isGreaterThanOrEqualTo(Recordings.minimumShare(scenario));
+    }
+
+    /** A difference is one that remains when the scenario is repeated, see {@link #REPEATS}. */
+    private static Played repeat(String scenario) throws Exception {
         ScenarioResult best = play(scenario);
         List<String> faults = new ArrayList<>(best.faults());
         for (int repeat = 0; repeat < REPEATS && !faults.isEmpty(); repeat++) {
@@ -97,23 +123,18 @@ final class HttpGolden {
             faults.retainAll(next.faults());
             best = next.faults().size() < best.faults().size() ? next : best;
         }
-        results.put(scenario, best);
-        Path details = FOLDER.resolve(scenario + ".txt");
-        Files.writeString(details, best.details());
-        assertThat(faults).as(scenario + ", see testkit/" + details).isEmpty();
-        assertThat(OutcomeCounts.of(best.results()).share())
-                .as("percent of equal steps in %s", scenario)
-                .isGreaterThanOrEqualTo(Recordings.minimumShare(scenario));
+        return new Played(best, faults);
     }
 
-    private static ScenarioResult play(String scenario) throws InterruptedException {
-        String port = "--set=nacos.console.port=" + FreePorts.forNode();
-        try (NodeProcess main =
-                        NodeProcess.start(FOLDER.resolve(scenario), options(scenario, port));
-                NodeProcess aside = aside(scenario, main)) {
-            ReplayTarget console =
-                    ReplayTarget.parse("http://127.0.0.1:" + port.replaceFirst(".*=", ""));
-            Targets targets = new Targets(target(main), target(aside), console);
+    private static ScenarioResult play(String scenario) throws Exception {
+        String console = String.valueOf(FreePorts.forNode());
+        try (EmbeddedNode main = start(scenario, "", Map.of("nacos.console.port", console));
+                EmbeddedNode aside = aside(scenario, main)) {
+            Targets targets =
+                    new Targets(
+                            target(main.address()),
+                            target(aside.address()),
+                            target("127.0.0.1:" + console));
             ReplayClock clock =
                     Recordings.hasLogin(scenario)
                             ? ReplayClock.atMost(WITH_LOGIN_PAUSE)
@@ -123,21 +144,23 @@ final class HttpGolden {
     }
 
     /** Starts a second node if some requests go there; else returns the main one. */
-    private static NodeProcess aside(String scenario, NodeProcess main) {
+    private static EmbeddedNode aside(String scenario, EmbeddedNode main) throws Exception {
         return Recordings.ofLegacyAlone(scenario).isEmpty()
                 ? main
-                : NodeProcess.start(FOLDER.resolve(scenario + "-aside"), options(scenario));
+                : start(scenario, "-aside", Map.of());
     }
 
-    private static String[] options(String scenario, String... more) {
-        List<String> login = Recordings.hasLogin(scenario) ? WITH_LOGIN : WITHOUT_LOGIN;
-        return Stream.of(AS_RECORDED, login, List.of(more))
-                .flatMap(List::stream)
-                .toArray(String[]::new);
+    private static EmbeddedNode start(String scenario, String suffix, Map<String, String> more)
+            throws Exception {
+        Map<String, String> settings = new HashMap<>(more);
+        settings.putAll(AS_RECORDED);
+        settings.putAll(Recordings.hasLogin(scenario) ? WITH_LOGIN : WITHOUT_LOGIN);
+        Path data = Folders.emptied(FOLDER.resolve(scenario + suffix));
+        return EmbeddedNode.start(data, FreePorts.forNode(), settings);
     }
 
-    private static ReplayTarget target(NodeProcess node) {
-        return ReplayTarget.parse("http://" + node.address());
+    private static ReplayTarget target(String address) {
+        return ReplayTarget.parse("http://" + address);
     }
 
     @AfterAll

@@ -3,7 +3,7 @@ package dev.pharos.testkit.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.mysql.MariaDb;
 import dev.pharos.testkit.mysql.NacosDatabase;
 import java.io.IOException;
@@ -29,7 +29,7 @@ final class DatabaseCheckTest {
                             NacosDatabase.properties(server)
                                     .replace("?", "?serverTimezone=GMT%2B8&"));
             String[] check = {"migrate", "check", "--conf", conf.toString(), "--port", "20848"};
-            assertThat(CliProcess.types(check).text()).contains("conf/mysql-schema.sql creates");
+            assertThat(Cli.types(check).text()).contains("conf/mysql-schema.sql creates");
 
             NacosDatabase.create(server);
             server.run(
@@ -49,7 +49,7 @@ final class DatabaseCheckTest {
                     "nacos",
                     "INSERT INTO permissions VALUES ('a', 'dev:.*:.*', 'r'), ('a', 'x|y:*:*', 'r'),"
                             + " ('a', 'dev:*:config/app.*', 'r')");
-            CliProcess.Result found = CliProcess.types(check);
+            Cli.Result found = Cli.types(check);
             assertThat(found.status()).as(found.text()).isZero();
             assertThat(found.text())
                     .containsPattern("config_info +8")
@@ -70,14 +70,13 @@ final class DatabaseCheckTest {
     }
 
     /** Runs a command while the history answers later than the URL's socketTimeout allows. */
-    private static CliProcess.Result withSlowCount(MariaDb server, String... command)
-            throws SQLException {
+    private static Cli.Result withSlowCount(MariaDb server, String... command) throws SQLException {
         try (Connection connection = server.connect("nacos");
                 Statement statement = connection.createStatement()) {
             statement.execute("LOCK TABLES his_config_info WRITE");
-            CompletableFuture<CliProcess.Result> result =
+            CompletableFuture<Cli.Result> result =
                     CompletableFuture.supplyAsync(
-                            () -> CliProcess.types(command), Thread::startVirtualThread);
+                            () -> Cli.types(command), Thread::startVirtualThread);
             String slow =
                     "SELECT id FROM information_schema.processlist WHERE info LIKE 'SELECT COUNT%'"
                             + " AND time > 4";

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.machine.FreePorts;
@@ -47,12 +47,12 @@ final class ImportTest {
         target.close();
     }
 
-    private static CliProcess.Result load(String from, String... options) {
+    private static Cli.Result load(String from, String... options) {
         String[] words = {"migrate", "import", "--nacos", from, "--server", target.address()};
         String[] all = new String[words.length + options.length];
         System.arraycopy(words, 0, all, 0, words.length);
         System.arraycopy(options, 0, all, words.length, options.length);
-        return CliProcess.types(all);
+        return Cli.types(all);
     }
 
     private static String config(String tenant, String dataId) {
@@ -124,7 +124,7 @@ final class ImportTest {
             Path password = Files.writeString(folder.resolve("password"), "secret-word\n");
             there.ask("POST", "/v1/auth/users/admin", "password", "secret-word");
 
-            CliProcess.Result first =
+            Cli.Result first =
                     load(
                             source.address(),
                             "--user",
@@ -148,14 +148,14 @@ final class ImportTest {
             publish(there, "kept", "2");
             publish(there, "changed", "2");
             publish(here, "kept", "mine");
-            CliProcess.Result second = load(source.address());
+            Cli.Result second = load(source.address());
             assertThat(second.status()).as(second.text()).isEqualTo(1);
             assertThat(second.text()).contains("dev/G/kept", "--overwrite");
             assertThat(config("dev", "kept")).isEqualTo("mine");
             assertThat(config("dev", "changed")).isEqualTo("2");
 
-            CliProcess.Result compared =
-                    CliProcess.types(
+            Cli.Result compared =
+                    Cli.types(
                             "migrate",
                             "compare",
                             "--nacos",
@@ -167,7 +167,7 @@ final class ImportTest {
                     .contains("dev/G/kept", "content differs")
                     .doesNotContain("dev/G/changed", "G/full");
 
-            CliProcess.Result third = load(source.address(), "--overwrite", "--json");
+            Cli.Result third = load(source.address(), "--overwrite", "--json");
             assertThat(third.status()).as(third.text()).isZero();
             assertThat(third.text())
                     .contains(
@@ -209,7 +209,7 @@ final class ImportTest {
                     .on(SERVICES + "/service", "gs.cat", version, persistent, "catalog")
                     .on(SERVICES + "/service", "", version, services, "cat-service-unknown")
                     .on(SERVICES + "/instances", "", version, persistent, "instances");
-            CliProcess.Result done = load(server.address());
+            Cli.Result done = load(server.address());
             assertThat(done.status()).as(done.text()).isZero();
             assertThat(done.text()).contains("GB/name with blanks", "no client can ask for it");
         }
@@ -273,7 +273,7 @@ final class ImportTest {
                     .on(service, "", "svc-get-cluster")
                     .on("/v3/admin/ns/instance/list", "", "health-list");
             String[] login = {"--user", "nacos", "--password-file", password.toString()};
-            CliProcess.Result done = load(server.address(), login);
+            Cli.Result done = load(server.address(), login);
             assertThat(done.status()).as(done.text()).isZero();
         }
         assertThat(config("b3-imp", "b3.json")).isEqualTo("k: v");
@@ -298,8 +298,8 @@ final class ImportTest {
             }
             HttpServer nacos = withStaleCache(node);
             try {
-                CliProcess.Result compared =
-                        CliProcess.types(
+                Cli.Result compared =
+                        Cli.types(
                                 "migrate",
                                 "compare",
                                 "--nacos",

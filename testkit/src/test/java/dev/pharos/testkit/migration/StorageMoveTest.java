@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.files.FileUtils;
-import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
@@ -53,17 +53,17 @@ final class StorageMoveTest {
     }
 
     private static String succeed(String... words) {
-        CliProcess.Result result = CliProcess.types(words);
+        Cli.Result result = Cli.types(words);
         assertThat(result.status()).as(result.text()).isZero();
         return result.text();
     }
 
-    private static CliProcess.Result merge(Path data, String... keep) {
+    private static Cli.Result merge(Path data, String... keep) {
         String[] words = {"migrate", "merge", "--conf", conf.toString(), "--data", data.toString()};
         String[] all = new String[words.length + keep.length];
         System.arraycopy(words, 0, all, 0, words.length);
         System.arraycopy(keep, 0, all, words.length, keep.length);
-        return CliProcess.types(all);
+        return Cli.types(all);
     }
 
     /** Restores a backup without starting a node, which would check its instances. */
@@ -134,7 +134,7 @@ final class StorageMoveTest {
                     "nacos",
                     "UPDATE config_info SET content = 'other', md5 ="
                             + " '795f3202b17cb6bc3d4b771d8c6c9eaf'");
-            CliProcess.Result refused = merge(data);
+            Cli.Result refused = merge(data);
             assertThat(refused.status()).as(refused.text()).isEqualTo(1);
             assertThat(refused.text()).contains("public/G/a", "nothing is changed");
             assertThat(merge(data, "--keep", "folder").status()).isZero();

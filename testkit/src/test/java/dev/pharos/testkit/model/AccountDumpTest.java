@@ -32,8 +32,8 @@ final class AccountDumpTest {
         Api api = new Api(FreePorts.forNode());
         try (MariaDb server = MariaDb.start(folder.resolve("database"), Database.ZONE_OPTION);
                 Database database = new Database(server, Store.NACOS_2_2);
-                EmbeddedNode node =
-                        new EmbeddedNode(folder.resolve("data"), api.port(), database.settings())) {
+                HurriedNode node =
+                        new HurriedNode(folder.resolve("data"), api.port(), database.settings())) {
             Stream.of(USERS, ROLES, PERMISSIONS).forEach(database::run);
             node.start();
             await().until(() -> counts(api).equals(ALL));
@@ -64,7 +64,7 @@ final class AccountDumpTest {
     }
 
     /** Makes the node compare once, as it does after any entry of its audit trail. */
-    private static void compare(Api api, EmbeddedNode node) {
+    private static void compare(Api api, HurriedNode node) {
         api.request("DELETE", "/v3/auth/role").with("role", "none").send().expect(true);
         node.hurry(1);
     }

@@ -24,7 +24,7 @@ final class ConfigMetadataTest {
 
     @Test
     void worksInTheDataFolder() throws Exception {
-        try (EmbeddedNode node = new EmbeddedNode(folder, api.port(), Map.of())) {
+        try (HurriedNode node = new HurriedNode(folder, api.port(), Map.of())) {
             node.start();
             changesNothingElse();
             neverPutsAnOlderContentBack();
@@ -36,8 +36,8 @@ final class ConfigMetadataTest {
     void worksInADatabase() throws Exception {
         try (MariaDb server = MariaDb.start(folder.resolve("database"), Database.ZONE_OPTION);
                 Database database = new Database(server, Store.NACOS_3_0);
-                EmbeddedNode node =
-                        new EmbeddedNode(folder.resolve("node"), api.port(), database.settings())) {
+                HurriedNode node =
+                        new HurriedNode(folder.resolve("node"), api.port(), database.settings())) {
             node.start();
             changesNothingElse();
             neverPutsAnOlderContentBack();

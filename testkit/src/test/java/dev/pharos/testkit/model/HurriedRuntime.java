@@ -1,12 +1,10 @@
 package dev.pharos.testkit.model;
 
-import dev.pharos.server.bootstrap.SystemRuntime;
 import dev.pharos.server.spi.NodeRuntime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
@@ -15,12 +13,11 @@ import java.util.random.RandomGenerator;
  * Runtime whose periodic work, such as the scan for changes in the tables, runs when the test says
  * so.
  */
-final class HurriedRuntime implements NodeRuntime, AutoCloseable {
+final class HurriedRuntime implements NodeRuntime {
     private static final Duration PERIOD_MIN = Duration.ofSeconds(1);
     private static final Duration PERIOD_MAX = Duration.ofSeconds(30);
 
-    private final List<Throwable> failures = new CopyOnWriteArrayList<>();
-    private final SystemRuntime system = new SystemRuntime((_, failure) -> failures.add(failure));
+    private final NodeRuntime system;
 
     /** Periodic tasks, with the seconds that each has to wait. */
     private final Map<Timed, Long> waiting = new ConcurrentHashMap<>();
@@ -29,6 +26,10 @@ final class HurriedRuntime implements NodeRuntime, AutoCloseable {
 
     /** A task; the number tells several timers for one task apart. */
     private record Timed(Runnable task, long number) {}
+
+    HurriedRuntime(NodeRuntime system) {
+        this.system = system;
+    }
 
     /** Runs the periodic tasks of the next seconds at once, on this thread. */
     void hurry(int seconds) {
@@ -40,11 +41,6 @@ final class HurriedRuntime implements NodeRuntime, AutoCloseable {
                 }
             }
         }
-    }
-
-    /** Returns the exceptions that would have ended the node. */
-    List<Throwable> failures() {
-        return failures;
     }
 
     @Override
@@ -82,10 +78,5 @@ final class HurriedRuntime implements NodeRuntime, AutoCloseable {
     @Override
     public Executor tasks() {
         return system.tasks();
-    }
-
-    @Override
-    public void close() {
-        system.close();
     }
 }

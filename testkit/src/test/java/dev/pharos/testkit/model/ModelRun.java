@@ -29,7 +29,7 @@ final class ModelRun {
     private final boolean hasReviews;
 
     private final Api api;
-    private final EmbeddedNode node;
+    private final HurriedNode node;
     private final List<String> done = new ArrayList<>();
     private Model model = new Model();
 
@@ -54,7 +54,7 @@ final class ModelRun {
         this.hasReviews = seed / Store.values().length % 2 == 0;
         this.api = new Api(port);
         this.node =
-                new EmbeddedNode(
+                new HurriedNode(
                         folder.resolve("data"),
                         port,
                         database.map(Database::settings).orElse(Map.of()));

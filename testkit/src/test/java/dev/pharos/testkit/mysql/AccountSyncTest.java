@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.auth.PasswordHasher;
-import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeProcess;
 import java.net.http.HttpResponse;
@@ -229,7 +229,7 @@ final class AccountSyncTest {
         List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
         words.removeFirst();
         words.addAll(List.of("--data", node.folder().resolve("data").toString()));
-        CliProcess.Result result = CliProcess.types(words.toArray(String[]::new));
+        Cli.Result result = Cli.types(words.toArray(String[]::new));
         assertThat(result.status()).as(result.text()).isZero();
         await("settled")
                 .atMost(SOON)

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeProcess;
 import java.net.http.HttpResponse;
@@ -135,7 +135,7 @@ final class DatabaseLossTest {
                 "Dev");
         publish(first, "b", "last");
         assertThat(
-                        CliProcess.types(
+                        Cli.types(
                                         "user",
                                         "add",
                                         "ann",
@@ -236,7 +236,7 @@ final class DatabaseLossTest {
         publish(first, "c0", "goes on");
         assertThat(health(first) + health(second)).doesNotContain("removals-held");
         assertThat(
-                        CliProcess.types(
+                        Cli.types(
                                         "database",
                                         "accept-loss",
                                         "--data",
@@ -272,9 +272,8 @@ final class DatabaseLossTest {
                 Pattern.compile("`pharos (database) (" + decision + ") (--data) '?([^`']+)'?`")
                         .matcher(health(node));
         assertThat(printed.find()).as(health(node)).isTrue();
-        CliProcess.Result result =
-                CliProcess.types(
-                        printed.group(1), printed.group(2), printed.group(3), printed.group(4));
+        Cli.Result result =
+                Cli.types(printed.group(1), printed.group(2), printed.group(3), printed.group(4));
         assertThat(result.status()).as(result.text()).isZero();
     }
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeProcess;
 import java.io.ByteArrayOutputStream;
@@ -79,10 +79,9 @@ final class StoreChoiceTest {
             restart(node, variables());
             String data = node.folder().resolve("data").toString();
             String backup = folder.resolve("backup").toString();
-            assertThat(CliProcess.types("backup", backup, "--data", data).status()).isZero();
+            assertThat(Cli.types("backup", backup, "--data", data).status()).isZero();
             node.kill();
-            assertThat(CliProcess.types("restore", backup, "--force", "--data", data).status())
-                    .isZero();
+            assertThat(Cli.types("restore", backup, "--force", "--data", data).status()).isZero();
             node.restart();
             assertThat(get(node, CONFIGS, "group", "G", "dataId", "a")).isEqualTo("1");
             assertThat(get(node, "/actuator/health")).doesNotContain("store-not-used");

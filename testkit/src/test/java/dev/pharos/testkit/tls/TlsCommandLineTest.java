@@ -2,7 +2,7 @@ package dev.pharos.testkit.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.cluster.TestCertificate;
 import java.nio.file.Path;
@@ -39,8 +39,7 @@ final class TlsCommandLineTest {
 
     @Test
     void needsNoOptionsForTheNodeOfADataFolder() {
-        CliProcess.Result users =
-                CliProcess.types("user", "list", "--data", "" + node.folder().resolve("data"));
+        Cli.Result users = Cli.types("user", "list", "--data", "" + node.folder().resolve("data"));
 
         assertThat(users.text()).contains("nacos");
         assertThat(users.status()).isZero();
@@ -60,10 +59,10 @@ final class TlsCommandLineTest {
                 .contains("not trusted", "--cacert FILE");
     }
 
-    private static CliProcess.Result run(String[] words, String... further) {
+    private static Cli.Result run(String[] words, String... further) {
         String[] all = new String[words.length + further.length];
         System.arraycopy(words, 0, all, 0, words.length);
         System.arraycopy(further, 0, all, words.length, further.length);
-        return CliProcess.types(all);
+        return Cli.types(all);
     }
 }

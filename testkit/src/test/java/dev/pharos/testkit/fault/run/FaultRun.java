@@ -3,7 +3,7 @@ package dev.pharos.testkit.fault.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.testkit.cluster.CliProcess;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,8 +125,8 @@ final class FaultRun implements AutoCloseable {
                                                 || (now.startsWith("{\"status\":\"UP\"")
                                                         && now.contains("changes-lost")));
         if (health.contains("removals-held")) {
-            CliProcess.Result said =
-                    CliProcess.typesAfter(
+            Cli.Result said =
+                    Cli.typesAfter(
                             cluster.network().inside(0),
                             "database",
                             "accept-loss",

@@ -2,8 +2,11 @@ package dev.pharos.testkit.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.server.cli.CliMain;
 import dev.pharos.testkit.machine.JvmFlags;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,29 +14,33 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the {@code pharos} command line as a process of its own. */
-public final class CliProcess {
-    private static final String MAIN = "dev.pharos.server.cli.CliMain";
+/** Runs commands of {@code pharos}. Tests of the distribution run them through its script. */
+public final class Cli {
     private static final int TIMEOUT_SECONDS = 300;
 
-    private CliProcess() {}
+    private Cli() {}
 
     /** Exit status and output, errors included. */
     public record Result(int status, String text) {}
 
-    /** Runs a command. Fails: when it has not ended within five minutes. */
+    /** Runs a command in this JVM, which saves the second that a new one needs. */
     public static Result types(String... words) {
-        return typesAfter(List.of(), words);
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text);
+        return new Result(CliMain.run(out, out, words), text.toString().strip());
     }
 
-    /** Like {@link #types}, with words before the command, such as those of a network namespace. */
+    /**
+     * Runs a command as a process, after words such as those that enter a network namespace. Fails:
+     * when it has not ended within five minutes.
+     */
     public static Result typesAfter(List<String> before, String... words) {
         try {
             Path output = Files.createTempFile("said", ".txt");
             List<String> command = new ArrayList<>(before);
             command.addAll(JvmFlags.java(NodeProcess.HEAP));
             command.addAll(AotCache.flags());
-            command.add(MAIN);
+            command.add(CliMain.class.getName());
             command.addAll(List.of(words));
             Process process =
                     new ProcessBuilder(command)

@@ -1,0 +1,107 @@
+package dev.pharos.testkit.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.server.bootstrap.ComponentSettings;
+import dev.pharos.server.bootstrap.NodeAssembly;
+import dev.pharos.server.bootstrap.NodeComponents;
+import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.bootstrap.folder.DataFolder;
+import dev.pharos.server.cluster.raft.RaftSettings;
+import dev.pharos.server.settings.LoadedSettings;
+import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.settings.SettingSource;
+import dev.pharos.server.spi.AllowedNetworks;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.storage.mysql.ConflictPolicy;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
+
+/**
+ * A standalone node in the JVM of the tests, which needs a fraction of the CPU time of a {@link
+ * NodeProcess}. It cannot be killed, creates no first administrator, and logs to {@code
+ * target/test.log}.
+ */
+public final class EmbeddedNode implements AutoCloseable {
+    private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+    private final Deque<AutoCloseable> closing = new ArrayDeque<>();
+    private final int port;
+
+    private EmbeddedNode(int port) {
+        this.port = port;
+    }
+
+    /** Starts a node at a port of the loopback address, with further settings. */
+    public static EmbeddedNode start(Path data, int port, Map<String, String> further)
+            throws IOException, SettingException {
+        return start(data, port, further, UnaryOperator.identity());
+    }
+
+    /** Like {@link #start(Path, int, Map)}, with a runtime that wraps the real one. */
+    public static EmbeddedNode start(
+            Path data, int port, Map<String, String> further, UnaryOperator<NodeRuntime> wrap)
+            throws IOException, SettingException {
+        EmbeddedNode node = new EmbeddedNode(port);
+        try {
+            node.open(data, settings(port, further), wrap);
+            return node;
+        } catch (IOException | SettingException | RuntimeException failure) {
+            node.close();
+            throw failure;
+        }
+    }
+
+    private static LoadedSettings settings(int port, Map<String, String> further)
+            throws SettingException {
+        Map<String, String> all = new HashMap<>(further);
+        all.put("nacos.standalone", "true");
+        all.put("pharos.auth.first-admin", "false");
+        all.put("server.address", "127.0.0.1");
+        all.put("nacos.inetutils.ip-address", "127.0.0.1");
+        all.put("server.port", String.valueOf(port));
+        all.put("pharos.registry.allowed-networks", AllowedNetworks.LOOPBACK);
+        return LoadedSettings.of(
+                List.of(new SettingSource("in the test", all, SettingSource.Kind.COMMAND_LINE)));
+    }
+
+    private void open(Path data, LoadedSettings loaded, UnaryOperator<NodeRuntime> wrap)
+            throws IOException, SettingException {
+        DataFolder folder = DataFolder.open(data);
+        closing.push(folder);
+        SystemRuntime system = new SystemRuntime((_, failure) -> failures.add(failure));
+        closing.push(system);
+        NodeRuntime runtime = wrap.apply(system);
+        RaftSettings log =
+                new ComponentSettings(loaded.settings())
+                        .raft(folder.log(), folder.nodeId(runtime.random()));
+        NodeComponents components =
+                NodeComponents.disk(log).withConfiguredStorage(loaded, folder, ConflictPolicy.STOP);
+        closing.push(NodeAssembly.start(runtime, loaded.settings(), components));
+    }
+
+    /** Returns its HTTP address as {@code ip:port}. */
+    public String address() {
+        return "127.0.0.1:" + port;
+    }
+
+    /** Stops the node. Fails: if an exception would have ended its process. */
+    @Override
+    public void close() {
+        List<Throwable> before = List.copyOf(failures);
+        while (!closing.isEmpty()) {
+            try {
+                closing.pop().close();
+            } catch (Exception failure) {
+                throw new IllegalStateException(failure);
+            }
+        }
+        assertThat(before).as("what would have ended the node").isEmpty();
+    }
+}
