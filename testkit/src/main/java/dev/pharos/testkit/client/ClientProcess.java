@@ -48,6 +48,7 @@ public final class ClientProcess implements AutoCloseable {
     private static final Duration ARRIVAL = Duration.ofMinutes(3);
     private static final Duration END = Duration.ofSeconds(3);
     private static final Duration RETRY_MAX = ANSWER.plusMinutes(2);
+    private static final String EXIT = DriverMessage.of("exit", "id", "exit").text();
     private static final int LOG_LINES_SHOWN = 25;
     private static final int LOG_LINE_MAX = 400;
 
@@ -71,10 +72,14 @@ public final class ClientProcess implements AutoCloseable {
 
     /** Starts the driver of a release; {@link #open} creates the client itself. */
     public static ClientProcess start(ClientRelease release, ClientWorkspace site) {
+        return start(release, site, release.cacheFlags());
+    }
+
+    static ClientProcess start(ClientRelease release, ClientWorkspace site, List<String> jvmFlags) {
         try {
             Path home = Folders.emptied(site.folder().resolve("home").toAbsolutePath());
             Path log = site.folder().resolve("client.log").toAbsolutePath();
-            List<String> command = new ArrayList<>(release.command(home));
+            List<String> command = new ArrayList<>(release.command(home, jvmFlags));
             site.arguments().forEach(command::add);
             ProcessBuilder builder = new ProcessBuilder(command).directory(home.toFile());
             builder.environment().put("HOME", home.toString());
@@ -83,8 +88,7 @@ public final class ClientProcess implements AutoCloseable {
                     .keySet()
                     .removeIf(key -> key.toLowerCase(ROOT).endsWith("_proxy"));
             builder.redirectError(log.toFile());
-            ClientProcess client =
-                    new ClientProcess(site.name(), release, release.start(builder), log);
+            ClientProcess client = new ClientProcess(site.name(), release, builder.start(), log);
             Thread.ofPlatform().daemon().name("client-" + site.name()).start(client::read);
             return client;
         } catch (IOException failure) {
@@ -256,11 +260,17 @@ public final class ClientProcess implements AutoCloseable {
         children.forEach(ProcessHandle::destroyForcibly);
     }
 
+    /** Asks the client to close, and waits for its end. Fails: after three minutes. */
+    void exit() {
+        commands.println(EXIT);
+        process.onExit().orTimeout(ANSWER.toSeconds(), TimeUnit.SECONDS).join();
+    }
+
     /** Asks the client to close, then ends its process in any case. */
     @Override
     public void close() {
         if (process.isAlive()) {
-            commands.println(DriverMessage.of("exit", "id", "exit").text());
+            commands.println(EXIT);
             process.onExit().completeOnTimeout(process, END.toSeconds(), TimeUnit.SECONDS).join();
             kill();
         }

@@ -1,5 +1,8 @@
 package dev.pharos.testkit.client;
 
+import static java.util.stream.Collectors.toUnmodifiableMap;
+
+import dev.pharos.testkit.machine.AotCache;
 import dev.pharos.testkit.machine.JvmFlags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,11 +46,15 @@ public enum ClientRelease {
 
     private static final String MAIN = "dev.pharos.client.driver.Driver";
 
-    /** Class caches of the Java clients, which come first. */
-    private static final List<ClassCache> CLASSES =
+    private static final Map<ClientRelease, AotCache> CLASSES =
             Stream.of(NACOS_1_1, NACOS_1_4, NACOS_2_5, NACOS_3_1)
-                    .map(release -> new ClassCache(release.name(), 2))
-                    .toList();
+                    .collect(
+                            toUnmodifiableMap(
+                                    release -> release,
+                                    release ->
+                                            new AotCache(
+                                                    release.name(),
+                                                    new TypicalClientRun(release))));
 
     private final String client;
     private final String file;
@@ -167,10 +175,12 @@ public enum ClientRelease {
      * Returns the command that starts its driver. Fails: when the client is not installed.
      *
      * @param home folder for the files of the client
+     * @param flags further JVM flags of a Java client
      */
-    List<String> command(Path home) {
+    List<String> command(Path home, List<String> flags) {
         return switch (this) {
-            case NACOS_1_1, NACOS_1_4, NACOS_2_5, NACOS_3_1, NACOS_3_2, MAINTAINER -> java(home);
+            case NACOS_1_1, NACOS_1_4, NACOS_2_5, NACOS_3_1, NACOS_3_2, MAINTAINER ->
+                    java(home, flags);
             case NPM -> List.of("node", NpmClient.prepared().resolve("driver.js").toString());
             case PYTHON_2_0 -> python("nacos-2.0", "sync");
             case PYTHON_3_2 -> python("nacos-3.2", "async");
@@ -180,11 +190,9 @@ public enum ClientRelease {
         };
     }
 
-    /** Starts the {@link #command} of its driver. */
-    Process start(ProcessBuilder builder) throws IOException {
-        return compareTo(NPM) < 0
-                ? CLASSES.get(compareTo(NACOS_1_1)).start(builder)
-                : builder.start();
+    /** Returns the JVM flags for its class cache, if it has one. Thread: may block. */
+    List<String> cacheFlags() {
+        return Optional.ofNullable(CLASSES.get(this)).map(AotCache::flags).orElse(List.of());
     }
 
     private SdkBuild sdk() {
@@ -203,7 +211,7 @@ public enum ClientRelease {
         return List.of(interpreter, compiled, sdk().file("driver.py"), kind);
     }
 
-    private List<String> java(Path home) {
+    private List<String> java(Path home, List<String> flags) {
         Path target = ClientWorkspace.clients().resolve(file).resolveSibling("target");
         Path driver = target.resolve(Path.of(file).getName(0) + "-0.jar");
         if (!Files.exists(driver)) {
@@ -215,6 +223,7 @@ public enum ClientRelease {
                             + " the newest ones need -Pclients)");
         }
         List<String> command = new ArrayList<>(JvmFlags.java("64m"));
+        command.addAll(flags);
         command.add("-Duser.home=" + home);
         command.add("-DJM.SNAPSHOT.PATH=" + home);
         command.add("-DJM.LOG.PATH=" + home.resolve("logs"));

@@ -39,8 +39,8 @@ public final class Cli {
             Path output = Files.createTempFile("said", ".txt");
             List<String> command = new ArrayList<>(before);
             command.addAll(JvmFlags.java(NodeProcess.HEAP));
-            command.addAll(AotCache.flags());
-            command.add(CliMain.class.getName());
+            command.addAll(
+                    List.of("-cp", ServerBuild.current().classpath(), CliMain.class.getName()));
             command.addAll(List.of(words));
             Process process =
                     new ProcessBuilder(command)

@@ -1,6 +1,7 @@
 package dev.pharos.testkit.cluster;
 
 import dev.pharos.server.spi.AllowedNetworks;
+import dev.pharos.testkit.machine.AotCache;
 import dev.pharos.testkit.machine.Folders;
 import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.machine.JvmFlags;
@@ -25,6 +26,8 @@ import org.awaitility.core.ConditionTimeoutException;
  */
 public final class NodeProcess implements AutoCloseable {
     static final String HEAP = "256m";
+
+    private static final AotCache CLASSES = new AotCache("node", TypicalNodeRun::record);
 
     /** Eight nodes that start at once on two busy cores have taken more than 30 s. */
     private static final Duration READY = Duration.ofMinutes(5);
@@ -222,7 +225,8 @@ public final class NodeProcess implements AutoCloseable {
         command.addAll(JvmFlags.java(HEAP));
         command.add("-Dio.netty.leakDetection.level=simple");
         boolean isCurrent = build.equals(ServerBuild.current());
-        command.addAll(isCurrent ? AotCache.flags() : List.of("-cp", build.classpath()));
+        command.addAll(isCurrent ? CLASSES.flags() : List.of());
+        command.addAll(List.of("-cp", build.classpath()));
         command.addAll(site.flags());
         command.addAll(List.of(build.main(), "start", "--port", String.valueOf(site.port())));
         command.addAll(List.of("--data", folder.resolve("data").toString()));

@@ -2,15 +2,18 @@ package dev.pharos.testkit.cluster;
 
 import dev.pharos.server.api.grpc.WarmupConnection;
 import dev.pharos.server.spi.AllowedNetworks;
+import dev.pharos.testkit.machine.AotCache;
 import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.machine.JvmFlags;
 import dev.pharos.testkit.mysql.MariaDb;
 import dev.pharos.testkit.mysql.NacosDatabase;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
@@ -20,7 +23,7 @@ import org.awaitility.Awaitility;
  * HTTP and gRPC. Answers are not checked; a step that is refused only leaves its classes out of the
  * cache.
  */
-final class TypicalRun {
+final class TypicalNodeRun {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     /** Index of the recorded node. */
@@ -30,7 +33,7 @@ final class TypicalRun {
     private final int port = FreePorts.forNodes(2);
     private final List<Process> nodes = new ArrayList<>();
 
-    TypicalRun(Path folder) {
+    private TypicalNodeRun(Path folder) {
         this.folder = folder;
     }
 
@@ -38,11 +41,19 @@ final class TypicalRun {
      * Returns when the recorded JVM has ended; {@code flags} are for that one. Fails: when the
      * database or a node does not start or answer.
      */
-    void run(List<String> flags) throws IOException {
+    static void record(Path folder, List<String> flags) throws IOException {
+        String[] entries = ServerBuild.current().classpath().split(File.pathSeparator, -1);
+        if (!Arrays.stream(entries).allMatch(entry -> entry.endsWith(".jar"))) {
+            throw new IOException("the JVM cannot record folders of classes, as editors use them");
+        }
+        new TypicalNodeRun(folder).run(flags);
+    }
+
+    private void run(List<String> flags) throws IOException {
         try (MariaDb database = MariaDb.start(folder.resolve("database"))) {
             NacosDatabase.create(database);
             try {
-                start(List.of("-cp", ServerBuild.current().classpath()), database);
+                start(List.of(), database);
                 Process recorded = start(flags, database);
                 awaitCluster();
                 sendRequests();
@@ -58,7 +69,8 @@ final class TypicalRun {
         int node = nodes.size();
         List<String> command = new ArrayList<>(JvmFlags.java(NodeProcess.HEAP));
         command.addAll(flags);
-        command.add(ServerBuild.current().main());
+        command.addAll(
+                List.of("-cp", ServerBuild.current().classpath(), ServerBuild.current().main()));
         command.addAll(List.of("start", "--port=" + (port + node), "--data=" + data(node)));
         command.addAll(List.of("-m", "cluster", "-c", address(0) + "," + address(1)));
         command.add("--set=pharos.registry.allowed-networks=" + AllowedNetworks.LOOPBACK);

@@ -1,7 +1,5 @@
 package dev.pharos.testkit.cluster;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.pharos.server.bootstrap.ComponentSettings;
 import dev.pharos.server.bootstrap.NodeAssembly;
 import dev.pharos.server.bootstrap.NodeComponents;
@@ -102,6 +100,8 @@ public final class EmbeddedNode implements AutoCloseable {
                 throw new IllegalStateException(failure);
             }
         }
-        assertThat(before).as("what would have ended the node").isEmpty();
+        if (!before.isEmpty()) {
+            throw new AssertionError("would have ended the node: " + before, before.getFirst());
+        }
     }
 }
