@@ -29,9 +29,6 @@ final class ReplicationPeer {
     /** Time when another node last heard from it. */
     private long heardElsewhereMillis;
 
-    /** Time when it was last present as a member. */
-    long memberMillis = Long.MIN_VALUE / 2;
-
     /** Time when a client has last returned while the clients of this node were visible. */
     private long lastReturnMillis = GracePeriod.NEVER;
 

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * <p>Thread: one at a time, unless stated otherwise.
  */
 final class ReplicationPeers {
-    /** Time that the clients of a node which was removed while it ran have to move. */
+    /** Time that the clients of a removed node have to move, from when it was last heard. */
     private static final long LEAVING_MILLIS = 20_000;
 
     private final NodeRuntime runtime;
@@ -114,13 +114,8 @@ final class ReplicationPeers {
         for (ReplicationPeer peer : peers.values()) {
             boolean member = members.contains(peer.id);
             Presence presence = peer.presence(settings, now);
-            if (member && presence == Presence.PRESENT) {
-                peer.memberMillis = now;
-            }
-            boolean isLeaving = now - peer.memberMillis < LEAVING_MILLIS;
             // A node that has just joined may not know all members yet, so others' word counts too.
-            boolean isSilent = peer.silentMillis(now) > settings.timeout().toMillis();
-            if (isSilent && allNamed && !member && !isLeaving) {
+            if (allNamed && !member && peer.silentMillis(now) > LEAVING_MILLIS) {
                 presence = Presence.LOST;
             } else if (presence == Presence.LOST && member && !hasMajority) {
                 presence = Presence.HIDDEN; // this node itself may be cut off

@@ -148,6 +148,8 @@ final class EphemeralReplicationTest {
                 .containsOnly(Presence.AWAY);
 
         link.heardNodes = List.of();
+        runtime.pass(Duration.ofSeconds(15));
+        assertThat(presence(replaced)).as("while its clients move").isEqualTo(Presence.AWAY);
         runtime.pass(Duration.ofSeconds(6));
         assertThat(presence(replaced)).isEqualTo(Presence.LOST);
     }
