@@ -11,6 +11,7 @@ import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.spi.BackupSource;
+import dev.pharos.server.spi.ConfigHistoryStore;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
@@ -18,6 +19,7 @@ import dev.pharos.server.state.SubjectMachine;
 import dev.pharos.server.storage.mysql.ConflictException;
 import dev.pharos.server.storage.mysql.ConflictPolicy;
 import java.io.IOException;
+import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /** Node without sockets that loads the state of a stopped node for a backup. */
@@ -68,6 +70,7 @@ public final class OfflineNode implements AutoCloseable {
 
     private static OfflineNode open(OfflineDataFolder folder, Storage choice) throws IOException {
         SystemRuntime runtime = new SystemRuntime(OfflineNode::broken);
+        Optional<ConfigHistoryStore> history = Optional.empty();
         try {
             ComponentSettings components = ComponentSettings.standard();
             Meters meters = Meters.of("");
@@ -77,6 +80,7 @@ public final class OfflineNode implements AutoCloseable {
                     choice.choose(NodeComponents.disk(components.raft(folder.log(), folder.id())))
                             .storageFactory()
                             .open();
+            history = Optional.of(storage.historyStore());
             StateMachines state =
                     new StateMachines(
                             new NamingStateMachine(runtime, components.state(), dispatcher),
@@ -89,12 +93,10 @@ public final class OfflineNode implements AutoCloseable {
                                     runtime, components.state(), storage.subjects().all()));
             state.announceChanges(false);
             return new OfflineNode(runtime, storage, storage.start(runtime, state, meters.log()));
-        } catch (ConflictException e) {
-            runtime.close();
-            throw e;
         } catch (IOException e) {
+            history.ifPresent(ConfigHistoryStore::close);
             runtime.close();
-            throw folder.withOriginalPath(e);
+            throw e instanceof ConflictException ? e : folder.withOriginalPath(e);
         }
     }
 
