@@ -102,7 +102,8 @@ final class SdkBuild {
 
     /**
      * Returns an environment of its own for a list of requirements. Nothing is compiled in advance:
-     * Python compiles the few files that a driver imports, and keeps the result.
+     * Python compiles the few files that a driver imports, and keeps the result. Installed Python
+     * scripts get the interpreter of pip's environment, so run them with {@code python -m}.
      */
     private static SdkBuild python(String version) {
         String environment = "target/" + version;

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Runs commands of {@code pharos}. Tests of the distribution run them through its script. */
@@ -23,11 +24,21 @@ public final class Cli {
     /** Exit status and output, errors included. */
     public record Result(int status, String text) {}
 
-    /** Runs a command in this JVM, which saves the second that a new one needs. */
+    /**
+     * Runs a command in this JVM, which saves the second that a new one needs. Its log lines go to
+     * {@code target/test.log}, not into the result. Fails: when it has not ended within five
+     * minutes.
+     */
     public static Result types(String... words) {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
-        return new Result(CliMain.run(out, out, words), text.toString().strip());
+        int status =
+                CompletableFuture.supplyAsync(
+                                () -> CliMain.run(out, out, words),
+                                Thread.ofPlatform().daemon()::start)
+                        .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                        .join();
+        return new Result(status, text.toString().strip());
     }
 
     /**

@@ -24,10 +24,11 @@ import java.util.function.UnaryOperator;
 
 /**
  * A standalone node in the JVM of the tests, which needs a fraction of the CPU time of a {@link
- * NodeProcess}. It cannot be killed, creates no first administrator, and logs to {@code
- * target/test.log}.
+ * NodeProcess}. It cannot be killed, logs to {@code target/test.log}, and lacks what {@code
+ * NodeRunner} adds: the checks at the start, the first administrator, the operator's token and the
+ * files of ephemeral instances. Its memory limits are shares of the tests' heap.
  */
-public final class EmbeddedNode implements AutoCloseable {
+public final class EmbeddedNode implements TestNode {
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
     private final Deque<AutoCloseable> closing = new ArrayDeque<>();
     private final int port;
@@ -84,7 +85,7 @@ public final class EmbeddedNode implements AutoCloseable {
         closing.push(NodeAssembly.start(runtime, loaded.settings(), components));
     }
 
-    /** Returns its HTTP address as {@code ip:port}. */
+    @Override
     public String address() {
         return "127.0.0.1:" + port;
     }

@@ -24,7 +24,7 @@ import org.awaitility.core.ConditionTimeoutException;
  *
  * <p>Its output goes to {@code node.log} in its folder, whose end is part of each failure message.
  */
-public final class NodeProcess implements AutoCloseable {
+public final class NodeProcess implements TestNode {
     static final String HEAP = "256m";
 
     private static final AotCache CLASSES = new AotCache("node", TypicalNodeRun::record);
@@ -109,7 +109,7 @@ public final class NodeProcess implements AutoCloseable {
         return new NodeProcess(build, folder, site, options);
     }
 
-    /** Returns its HTTP address as {@code ip:port}; gRPC is 1000 ports above. */
+    @Override
     public String address() {
         return site.host() + ":" + site.port();
     }

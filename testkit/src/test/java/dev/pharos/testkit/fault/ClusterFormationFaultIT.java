@@ -167,7 +167,8 @@ final class ClusterFormationFaultIT {
                                             .contains("asks for the secret of its cluster"));
             second.kill();
 
-            Cli.Result token = Cli.types("cluster", "token", "--data", data(first));
+            // As a process, whose log lines would be in the output too.
+            Cli.Result token = Cli.typesAfter(List.of(), "cluster", "token", "--data", data(first));
             assertThat(token.text()).matches("pharos\\.cluster\\.secret=[0-9a-f]{48}");
             Files.writeString(settings, cluster + token.text());
             second.restart();

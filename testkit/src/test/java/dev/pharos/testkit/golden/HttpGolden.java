@@ -3,6 +3,8 @@ package dev.pharos.testkit.golden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.testkit.cluster.EmbeddedNode;
+import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.TestNode;
 import dev.pharos.testkit.golden.replay.ReplayClock;
 import dev.pharos.testkit.golden.replay.ReplayTarget;
 import dev.pharos.testkit.golden.replay.Replayer.Targets;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -53,9 +56,18 @@ final class HttpGolden {
     /** Minimum of steps that are equal or differ for a reason in the list. Unit: percent. */
     private static final double EXPLAINED_MIN = 97;
 
-    /** Setting of the recorded servers: which details they show. */
+    /** With {@code --all}, the nodes have the start and the heap of real ones. */
+    private static final boolean AS_PROCESSES = Boolean.getBoolean("tests.long");
+
+    /** Settings of the recorded servers: their address, and which details they show. */
     private static final Map<String, String> AS_RECORDED =
-            Map.of("management.endpoints.web.exposure.include", "health");
+            Map.of(
+                    "nacos.inetutils.ip-address",
+                    "127.0.0.1",
+                    "management.endpoints.web.exposure.include",
+                    "health",
+                    "pharos.auth.first-admin",
+                    "false");
 
     private static final Map<String, String> WITHOUT_LOGIN =
             Map.of(
@@ -103,7 +115,7 @@ final class HttpGolden {
     @ParameterizedTest(name = "{0}")
     @MethodSource("scenarios")
     void answersLikeRealServers(String scenario) throws Exception {
-        Played played = playing.get(scenario).get();
+        Played played = Objects.requireNonNull(playing.get(scenario)).get();
         ScenarioResult best = played.best();
         results.put(scenario, best);
         Path details = FOLDER.resolve(scenario + ".txt");
@@ -128,8 +140,8 @@ final class HttpGolden {
 
     private static ScenarioResult play(String scenario) throws Exception {
         String console = String.valueOf(FreePorts.forNode());
-        try (EmbeddedNode main = start(scenario, "", Map.of("nacos.console.port", console));
-                EmbeddedNode aside = aside(scenario, main)) {
+        try (TestNode main = start(scenario, "", Map.of("nacos.console.port", console));
+                TestNode aside = aside(scenario, main)) {
             Targets targets =
                     new Targets(
                             target(main.address()),
@@ -144,19 +156,26 @@ final class HttpGolden {
     }
 
     /** Starts a second node if some requests go there; else returns the main one. */
-    private static EmbeddedNode aside(String scenario, EmbeddedNode main) throws Exception {
+    private static TestNode aside(String scenario, TestNode main) throws Exception {
         return Recordings.ofLegacyAlone(scenario).isEmpty()
                 ? main
                 : start(scenario, "-aside", Map.of());
     }
 
-    private static EmbeddedNode start(String scenario, String suffix, Map<String, String> more)
+    private static TestNode start(String scenario, String suffix, Map<String, String> more)
             throws Exception {
         Map<String, String> settings = new HashMap<>(more);
         settings.putAll(AS_RECORDED);
         settings.putAll(Recordings.hasLogin(scenario) ? WITH_LOGIN : WITHOUT_LOGIN);
-        Path data = Folders.emptied(FOLDER.resolve(scenario + suffix));
-        return EmbeddedNode.start(data, FreePorts.forNode(), settings);
+        Path folder = FOLDER.resolve(scenario + suffix);
+        if (!AS_PROCESSES) {
+            return EmbeddedNode.start(Folders.emptied(folder), FreePorts.forNode(), settings);
+        }
+        return NodeProcess.start(
+                folder,
+                settings.entrySet().stream()
+                        .map(one -> "--set=" + one.getKey() + "=" + one.getValue())
+                        .toArray(String[]::new));
     }
 
     private static ReplayTarget target(String address) {
@@ -165,6 +184,7 @@ final class HttpGolden {
 
     @AfterAll
     void sumUp() throws IOException {
+        playing.values().forEach(late -> late.cancel(true));
         OutcomeCounts counted = tally(name -> COUNTED.contains(name.substring(0, 2)));
         OutcomeCounts all = tally(_ -> true);
         String summary =
