@@ -176,6 +176,18 @@ final class PeerLinkContract {
                 .isNotInstanceOf(UnreachableException.class);
     }
 
+    /** Operators read it. */
+    @Test
+    void passesOnTheReasonOfAFailureWithoutItsClass() {
+        CompletionStage<byte[]> failed =
+                CompletableFuture.failedStage(new IllegalStateException("it does not lead"));
+        two.handle(Topic.LEADER_TRANSFER, (_, _) -> failed.thenApply(body -> body));
+
+        assertThat(failure(ask(one, TWO, Topic.LEADER_TRANSFER, "")))
+                .hasMessageContaining("it does not lead")
+                .hasMessageNotContaining("Exception");
+    }
+
     @Test
     void notifiesWhenAPeerBecomesReachableOrUnreachable() {
         List<String> changes = Collections.synchronizedList(new ArrayList<>());

@@ -409,8 +409,11 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     /** A member that does not take over within an election timeout leaves this one the leader. */
     private void transfer(NodeId to, CompletableFuture<Void> done) {
         CompletableFuture<Void> another = leaderTracker.nextLeader();
-        if (!leaderTracker.leads()
-                || member().filter(own -> own.transferLeadership(to.value())).isEmpty()) {
+        if (!leaderTracker.leads()) {
+            done.completeExceptionally(notTransferred("the node that was asked no longer leads"));
+            return;
+        }
+        if (member().filter(own -> own.transferLeadership(to.value())).isEmpty()) {
             done.completeExceptionally(notTransferred("it is no member that could lead now"));
             return;
         }

@@ -4,6 +4,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.spi.PeerLink;
+import dev.pharos.server.spi.StageFailures;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -186,7 +187,9 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
                         (body, failure) -> {
                             answering.decrementAndGet();
                             if (failure != null) {
-                                fail(frame, String.valueOf(failure.getMessage()));
+                                fail(
+                                        frame,
+                                        String.valueOf(StageFailures.cause(failure).getMessage()));
                             } else if (frame.kind == PeerFrame.Kind.REQUEST) {
                                 send(frame.answered(PeerFrame.Kind.ANSWER, body));
                             }

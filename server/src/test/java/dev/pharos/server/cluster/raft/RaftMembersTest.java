@@ -106,7 +106,8 @@ final class RaftMembersTest {
 
         await().until(() -> group.member(to).status().role() == RaftRole.LEADER);
         assertThat(fault(leader.transferLeadership(group.id(to))).getMessage())
-                .contains("leadership was not transferred");
+                .contains(
+                        "leadership was not transferred: the node that was asked no longer leads");
     }
 
     /** Cut off as soon as its vote counts, before it knows of any member. */
