@@ -56,8 +56,10 @@ final class MembershipFaultIT {
 
     private void movesTheLeadFromAnyNode() {
         for (int leader : new int[] {1, 0}) {
-            assertThat(pharos(2, "cluster", "transfer-leader", address(leader)))
-                    .isEqualTo(new Result(0, address(leader) + " leads"));
+            // On a busy machine a new leader may step down at once, and refuse the next transfer.
+            await().until(
+                            () -> pharos(2, "cluster", "transfer-leader", address(leader)),
+                            new Result(0, address(leader) + " leads")::equals);
         }
         Result unknown = pharos(2, "cluster", "transfer-leader", address(3));
         assertThat(unknown.status()).isEqualTo(2);

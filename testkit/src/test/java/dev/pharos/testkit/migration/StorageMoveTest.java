@@ -150,6 +150,8 @@ final class StorageMoveTest {
         try (NodeProcess node =
                 NodeProcess.start(folder.resolve("restored"), "--conf", conf.toString())) {
             Path data = node.folder().resolve("data");
+            // The first administrator is created after the start, and must be in the backup.
+            await().until(() -> !server.rows("nacos", "SELECT 1 FROM users").isEmpty());
             try (Curl curl = new Curl(node.address())) {
                 publish(curl, "edited", "good");
                 publish(curl, "removed", "good");

@@ -1,6 +1,7 @@
 package dev.pharos.testkit.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.NodeProcess;
@@ -39,6 +40,7 @@ final class TlsCommandLineTest {
 
     @Test
     void needsNoOptionsForTheNodeOfADataFolder() {
+        await().until(() -> node.output().contains("administrator: user nacos"));
         Cli.Result users = Cli.types("user", "list", "--data", "" + node.folder().resolve("data"));
 
         assertThat(users.text()).contains("nacos");
