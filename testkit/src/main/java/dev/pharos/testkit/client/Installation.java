@@ -17,8 +17,6 @@ import java.util.stream.Stream;
  * once, until a source or a lock file changes. Concurrent test processes take turns.
  */
 final class Installation {
-    private static final Object INSIDE_THIS_PROCESS = new Object();
-
     private final Path folder;
     private final Path sources;
     private final String name;
@@ -46,28 +44,27 @@ final class Installation {
     }
 
     /**
-     * Runs the installation, unless it was done with the same sources. Thread: blocks meanwhile.
+     * Runs the installation, unless it was done with the same sources. Thread: blocks meanwhile;
+     * one at a time for each installation, as a file lock only excludes other processes.
      */
     Optional<String> once(Work work) throws IOException {
         Path target = Files.createDirectories(folder.resolve("target"));
         Path lock = target.resolve("." + name + ".lock");
-        synchronized (INSIDE_THIS_PROCESS) {
-            try (FileChannel channel =
-                            FileChannel.open(
-                                    lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                    FileLock _ = channel.lock()) {
-                Path stamp = target.resolve(name + ".installed");
-                String content = content();
-                if (Files.exists(stamp) && Files.readString(stamp).equals(content)) {
-                    return Optional.empty();
-                }
-                Files.deleteIfExists(stamp);
-                Optional<String> failure = work.run();
-                if (failure.isEmpty()) {
-                    Files.writeString(stamp, content);
-                }
-                return failure;
+        try (FileChannel channel =
+                        FileChannel.open(
+                                lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                FileLock _ = channel.lock()) {
+            Path stamp = target.resolve(name + ".installed");
+            String content = content();
+            if (Files.exists(stamp) && Files.readString(stamp).equals(content)) {
+                return Optional.empty();
             }
+            Files.deleteIfExists(stamp);
+            Optional<String> failure = work.run();
+            if (failure.isEmpty()) {
+                Files.writeString(stamp, content);
+            }
+            return failure;
         }
     }
 

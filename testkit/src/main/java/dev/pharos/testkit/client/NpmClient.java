@@ -25,7 +25,7 @@ public final class NpmClient {
      * Returns the folder of the installation. Thread: may block while npm runs. Fails: when npm
      * fails.
      */
-    public static Path prepared() {
+    public static synchronized Path prepared() {
         Installation installation = new Installation("npm", ".");
         Path target = installation.folder().resolve("target");
         try {

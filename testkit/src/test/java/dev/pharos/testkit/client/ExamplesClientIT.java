@@ -38,7 +38,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("examples")
 @ResourceLock("clients, third lane")
-@Order(1)
+// JUnit runs all parameterized classes on one thread; the contracts must not wait for this lock.
+@Order(Integer.MAX_VALUE)
 final class ExamplesClientIT {
     private static final Path FOLDER = Path.of("target", "clients", "examples").toAbsolutePath();
     private static final String LOGINS = "nacos.core.auth.enabled=true";
