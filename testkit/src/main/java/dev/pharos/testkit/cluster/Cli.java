@@ -29,7 +29,7 @@ public final class Cli {
      * {@code target/test.log}, not into the result. Fails: when it has not ended within five
      * minutes.
      */
-    public static Result types(String... words) {
+    public static Result run(String... words) {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
         int status =
@@ -45,7 +45,7 @@ public final class Cli {
      * Runs a command as a process, after words such as those that enter a network namespace. Fails:
      * when it has not ended within five minutes.
      */
-    public static Result typesAfter(List<String> before, String... words) {
+    public static Result runAsProcess(List<String> before, String... words) {
         try {
             Path output = Files.createTempFile("said", ".txt");
             List<String> command = new ArrayList<>(before);

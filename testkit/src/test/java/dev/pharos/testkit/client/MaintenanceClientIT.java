@@ -134,7 +134,7 @@ final class MaintenanceClientIT {
     }
 
     private static Cli.Result pharos(NodeProcess node, String command) {
-        return Cli.types(command, "--data", node.folder().resolve("data").toString());
+        return Cli.run(command, "--data", node.folder().resolve("data").toString());
     }
 
     private static void underLoad(

@@ -67,7 +67,7 @@ final class TlsClientIT {
 
     @Test
     void servesTheCommandLineOfItsFolder() {
-        Cli.Result status = Cli.types("status", "--data", node.folder().resolve("data").toString());
+        Cli.Result status = Cli.run("status", "--data", node.folder().resolve("data").toString());
 
         assertThat(status.text()).contains("UP");
         assertThat(status.status()).isZero();

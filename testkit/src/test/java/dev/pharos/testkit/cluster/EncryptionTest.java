@@ -46,14 +46,14 @@ final class EncryptionTest {
     @Test
     void keepsSecretsOutOfTheDataFolder() throws IOException {
         Path keys = folder.resolve("keys");
-        assertThat(Cli.types("encryption", "new-key", keys.toString()).text())
+        assertThat(Cli.run("encryption", "new-key", keys.toString()).text())
                 .contains("added the key");
         try (NodeProcess node = NodeProcess.start(folder.resolve("node"), flags(keys));
                 Curl curl = new Curl(node.address())) {
             String request = fill(curl);
             assertThat(filesWithSecret(node)).isNotEmpty();
 
-            var started = Cli.types("encryption", "start", "--server", node.address());
+            var started = Cli.run("encryption", "start", "--server", node.address());
             assertThat(started.text()).contains("are encrypted with the key");
             assertThat(started.status()).isZero();
             assertServes(curl, request);
@@ -61,7 +61,7 @@ final class EncryptionTest {
             assertThat(filesWithSecret(node)).isEmpty();
 
             Path backup = folder.resolve("backup");
-            assertThat(Cli.types("backup", backup.toString(), "--server", node.address()).status())
+            assertThat(Cli.run("backup", backup.toString(), "--server", node.address()).status())
                     .isZero();
             assertThat(hasSecret(backup)).isFalse();
 
@@ -142,7 +142,7 @@ final class EncryptionTest {
                                                         .texts("keys")
                                                         .size()
                                                 == 2);
-                var status = Cli.types("encryption", "status", "--server", node.address());
+                var status = Cli.run("encryption", "status", "--server", node.address());
                 assertThat(status.text()).contains("NOT all", "cipher-new", "the newer key");
                 assertThat(status.status()).isOne();
                 HttpResponse<String> damaged = curl.send("GET", CONFIGS, key("cipher-earlier"));

@@ -235,6 +235,6 @@ final class MembershipFaultIT {
     private Result pharos(int node, String... words) {
         List<String> all = new ArrayList<>(List.of(words));
         all.addAll(List.of("--data", nodes.get(node).folder().resolve("data").toString()));
-        return Cli.types(all.toArray(String[]::new));
+        return Cli.run(all.toArray(String[]::new));
     }
 }

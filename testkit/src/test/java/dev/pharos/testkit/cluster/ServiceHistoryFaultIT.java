@@ -69,9 +69,7 @@ final class ServiceHistoryFaultIT {
                                         .asString()
                                         .startsWith("UNHEALTHY CHECK_ELSEWHERE");
                             });
-            assertThat(
-                            Cli.types("service", "history", "dead", "--server", follower.address())
-                                    .text())
+            assertThat(Cli.run("service", "history", "dead", "--server", follower.address()).text())
                     .contains(
                             "unhealthy",
                             "request from 127.0.0.1",

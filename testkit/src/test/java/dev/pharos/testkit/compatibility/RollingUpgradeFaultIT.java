@@ -90,11 +90,9 @@ final class RollingUpgradeFaultIT {
         Awaitility.await("new password")
                 .untilAsserted(
                         () ->
-                                assertThat(
-                                                Cli.types("user", "reset", "nacos", "--data", data)
-                                                        .text())
+                                assertThat(Cli.run("user", "reset", "nacos", "--data", data).text())
                                         .contains("user nacos, password "));
-        assertThat(Cli.types("audit", "--data", data).text())
+        assertThat(Cli.run("audit", "--data", data).text())
                 .contains("create the first administrator nacos");
     }
 

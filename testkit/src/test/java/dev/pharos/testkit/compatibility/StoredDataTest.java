@@ -119,8 +119,7 @@ final class StoredDataTest {
         node.stop();
         String data = node.folder().resolve("data").toString();
         Cli.Result restored =
-                Cli.types(
-                        "restore", stored.resolve("backup").toString(), "--data", data, "--force");
+                Cli.run("restore", stored.resolve("backup").toString(), "--data", data, "--force");
         assertThat(restored.status()).as(restored.text()).isZero();
         node.restart();
     }

@@ -169,7 +169,7 @@ final class BackupFaultIT {
     }
 
     private static String runCli(int status, String... words) throws IOException {
-        Cli.Result result = Cli.types(words);
+        Cli.Result result = Cli.run(words);
         assertThat(result.status()).as(result.text()).isEqualTo(status);
         return result.text();
     }

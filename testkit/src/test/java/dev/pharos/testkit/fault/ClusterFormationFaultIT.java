@@ -83,7 +83,7 @@ final class ClusterFormationFaultIT {
         Cli.Result result = backUp(last);
         assertThat(result.status()).as(result.text()).isZero();
         assertThat(result.text()).contains("this backup has the state of one node of a cluster");
-        Cli.Result restored = Cli.types("restore", backup(last), "--data", data(last), "--force");
+        Cli.Result restored = Cli.run("restore", backup(last), "--data", data(last), "--force");
         assertThat(restored.status()).as(restored.text()).isZero();
         for (NodeProcess lost : cluster.nodes()) {
             if (lost != last) {
@@ -100,7 +100,7 @@ final class ClusterFormationFaultIT {
     }
 
     private static Cli.Result backUp(NodeProcess node) {
-        return Cli.types("backup", backup(node), "--data", data(node));
+        return Cli.run("backup", backup(node), "--data", data(node));
     }
 
     private static String backup(NodeProcess node) {
@@ -168,7 +168,8 @@ final class ClusterFormationFaultIT {
             second.kill();
 
             // As a process, whose log lines would be in the output too.
-            Cli.Result token = Cli.typesAfter(List.of(), "cluster", "token", "--data", data(first));
+            Cli.Result token =
+                    Cli.runAsProcess(List.of(), "cluster", "token", "--data", data(first));
             assertThat(token.text()).matches("pharos\\.cluster\\.secret=[0-9a-f]{48}");
             Files.writeString(settings, cluster + token.text());
             second.restart();

@@ -61,7 +61,7 @@ final class DamagedFilesFaultIT {
             node.restart();
             Path backup = folder.resolve("some.backup");
             String data = node.folder().resolve("data").toString();
-            assertThat(Cli.types("backup", backup.toString(), "--data", data).status()).isZero();
+            assertThat(Cli.run("backup", backup.toString(), "--data", data).status()).isZero();
             node.kill();
             Path state = only(node, "raft/snapshots", "state");
             byte[] bytes = Files.readAllBytes(state);

@@ -90,11 +90,11 @@ final class DiskSpaceGuardFaultIT {
         assertThat(calls.get("/v1/cs/health")).startsWith("DOWN:no space left for ");
         assertThat(calls.get("/actuator/health/durable")).startsWith("{\"status\":\"DOWN\",");
         String data = node.folder().resolve("data").toString();
-        assertThat(Cli.types("status", "--data", data).text())
+        assertThat(Cli.run("status", "--data", data).text())
                 .containsPattern("up +no +standalone")
                 .contains("durable writes are refused: no space left for ");
-        assertThat(Cli.types("status", "--data", data).status()).isZero();
-        assertThat(Cli.types("status", "--durable", "--data", data).status()).isEqualTo(1);
+        assertThat(Cli.run("status", "--data", data).status()).isZero();
+        assertThat(Cli.run("status", "--durable", "--data", data).status()).isEqualTo(1);
     }
 
     /**

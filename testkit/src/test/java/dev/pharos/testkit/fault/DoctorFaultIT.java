@@ -71,7 +71,7 @@ final class DoctorFaultIT {
                         "--set=nacos.remote.server.rpc.tls.compatibility=false",
                         "--set=nacos.remote.server.rpc.tls.certChainFile=" + certificate.chain(),
                         "--set=nacos.remote.server.rpc.tls.certPrivateKey=" + certificate.key())) {
-            assertThat(Cli.types("doctor", "--language=en", "--server", node.address()).text())
+            assertThat(Cli.run("doctor", "--language=en", "--server", node.address()).text())
                     .doesNotContain("-unreachable", "plain-text-accepted", "pharos:");
         }
     }
@@ -124,7 +124,7 @@ final class DoctorFaultIT {
             cluster.nodes().forEach(DoctorFaultIT::awaitNone);
 
             NodeProcess drained = others.getFirst();
-            await().until(() -> Cli.types("drain", data(drained)).status() == 0);
+            await().until(() -> Cli.run("drain", data(drained)).status() == 0);
             awaitFinding(drained, "node-draining");
             runCommands(doctor(drained).text(), drained);
             cluster.nodes().forEach(DoctorFaultIT::awaitNone);
@@ -183,7 +183,7 @@ final class DoctorFaultIT {
                                                     ? node.folder().resolve(word).toString()
                                                     : word);
             Cli.Result result =
-                    Cli.types(Stream.concat(words, Stream.of(data(node))).toArray(String[]::new));
+                    Cli.run(Stream.concat(words, Stream.of(data(node))).toArray(String[]::new));
             assertThat(result.status()).as(result.text()).isZero();
         }
     }
@@ -194,7 +194,7 @@ final class DoctorFaultIT {
     }
 
     private static Cli.Result doctor(NodeProcess node) {
-        return Cli.types("doctor", "--language=en", data(node));
+        return Cli.run("doctor", "--language=en", data(node));
     }
 
     private static String data(NodeProcess node) {

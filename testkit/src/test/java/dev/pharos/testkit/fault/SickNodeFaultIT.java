@@ -141,7 +141,7 @@ final class SickNodeFaultIT {
         for (NodeProcess node : cluster.nodes()) {
             awaitTrouble(node, sick, "no space left");
         }
-        assertThat(Cli.types("status", "--server", others.getFirst().address()).text())
+        assertThat(Cli.run("status", "--server", others.getFirst().address()).text())
                 .contains("node " + sick.address() + ": no space left");
 
         others.forEach(NodeProcess::freeze);

@@ -29,7 +29,7 @@ final class DatabaseCheckTest {
                             NacosDatabase.properties(server)
                                     .replace("?", "?serverTimezone=GMT%2B8&"));
             String[] check = {"migrate", "check", "--conf", conf.toString(), "--port", "20848"};
-            assertThat(Cli.types(check).text()).contains("conf/mysql-schema.sql creates");
+            assertThat(Cli.run(check).text()).contains("conf/mysql-schema.sql creates");
 
             NacosDatabase.create(server);
             server.run(
@@ -49,7 +49,7 @@ final class DatabaseCheckTest {
                     "nacos",
                     "INSERT INTO permissions VALUES ('a', 'dev:.*:.*', 'r'), ('a', 'x|y:*:*', 'r'),"
                             + " ('a', 'dev:*:config/app.*', 'r')");
-            Cli.Result found = Cli.types(check);
+            Cli.Result found = Cli.run(check);
             assertThat(found.status()).as(found.text()).isZero();
             assertThat(found.text())
                     .containsPattern("config_info +8")
@@ -76,7 +76,7 @@ final class DatabaseCheckTest {
             statement.execute("LOCK TABLES his_config_info WRITE");
             CompletableFuture<Cli.Result> result =
                     CompletableFuture.supplyAsync(
-                            () -> Cli.types(command), Thread::startVirtualThread);
+                            () -> Cli.run(command), Thread::startVirtualThread);
             String slow =
                     "SELECT id FROM information_schema.processlist WHERE info LIKE 'SELECT COUNT%'"
                             + " AND time > 4";

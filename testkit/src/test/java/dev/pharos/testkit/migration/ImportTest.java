@@ -52,7 +52,7 @@ final class ImportTest {
         String[] all = new String[words.length + options.length];
         System.arraycopy(words, 0, all, 0, words.length);
         System.arraycopy(options, 0, all, words.length, options.length);
-        return Cli.types(all);
+        return Cli.run(all);
     }
 
     private static String config(String tenant, String dataId) {
@@ -155,7 +155,7 @@ final class ImportTest {
             assertThat(config("dev", "changed")).isEqualTo("2");
 
             Cli.Result compared =
-                    Cli.types(
+                    Cli.run(
                             "migrate",
                             "compare",
                             "--nacos",
@@ -299,7 +299,7 @@ final class ImportTest {
             HttpServer nacos = withStaleCache(node);
             try {
                 Cli.Result compared =
-                        Cli.types(
+                        Cli.run(
                                 "migrate",
                                 "compare",
                                 "--nacos",

@@ -53,7 +53,7 @@ final class StorageMoveTest {
     }
 
     private static String succeed(String... words) {
-        Cli.Result result = Cli.types(words);
+        Cli.Result result = Cli.run(words);
         assertThat(result.status()).as(result.text()).isZero();
         return result.text();
     }
@@ -63,7 +63,7 @@ final class StorageMoveTest {
         String[] all = new String[words.length + keep.length];
         System.arraycopy(words, 0, all, 0, words.length);
         System.arraycopy(keep, 0, all, words.length, keep.length);
-        return Cli.types(all);
+        return Cli.run(all);
     }
 
     /** Restores a backup without starting a node, which would check its instances. */

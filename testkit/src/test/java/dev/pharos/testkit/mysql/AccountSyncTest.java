@@ -229,7 +229,7 @@ final class AccountSyncTest {
         List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
         words.removeFirst();
         words.addAll(List.of("--data", node.folder().resolve("data").toString()));
-        Cli.Result result = Cli.types(words.toArray(String[]::new));
+        Cli.Result result = Cli.run(words.toArray(String[]::new));
         assertThat(result.status()).as(result.text()).isZero();
         await("settled")
                 .atMost(SOON)

@@ -135,7 +135,7 @@ final class DatabaseLossTest {
                 "Dev");
         publish(first, "b", "last");
         assertThat(
-                        Cli.types(
+                        Cli.run(
                                         "user",
                                         "add",
                                         "ann",
@@ -236,7 +236,7 @@ final class DatabaseLossTest {
         publish(first, "c0", "goes on");
         assertThat(health(first) + health(second)).doesNotContain("removals-held");
         assertThat(
-                        Cli.types(
+                        Cli.run(
                                         "database",
                                         "accept-loss",
                                         "--data",
@@ -273,7 +273,7 @@ final class DatabaseLossTest {
                         .matcher(health(node));
         assertThat(printed.find()).as(health(node)).isTrue();
         Cli.Result result =
-                Cli.types(printed.group(1), printed.group(2), printed.group(3), printed.group(4));
+                Cli.run(printed.group(1), printed.group(2), printed.group(3), printed.group(4));
         assertThat(result.status()).as(result.text()).isZero();
     }
 

@@ -79,9 +79,9 @@ final class StoreChoiceTest {
             restart(node, variables());
             String data = node.folder().resolve("data").toString();
             String backup = folder.resolve("backup").toString();
-            assertThat(Cli.types("backup", backup, "--data", data).status()).isZero();
+            assertThat(Cli.run("backup", backup, "--data", data).status()).isZero();
             node.kill();
-            assertThat(Cli.types("restore", backup, "--force", "--data", data).status()).isZero();
+            assertThat(Cli.run("restore", backup, "--force", "--data", data).status()).isZero();
             node.restart();
             assertThat(get(node, CONFIGS, "group", "G", "dataId", "a")).isEqualTo("1");
             assertThat(get(node, "/actuator/health")).doesNotContain("store-not-used");

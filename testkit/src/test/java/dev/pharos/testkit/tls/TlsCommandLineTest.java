@@ -41,7 +41,7 @@ final class TlsCommandLineTest {
     @Test
     void needsNoOptionsForTheNodeOfADataFolder() {
         await().until(() -> node.output().contains("administrator: user nacos"));
-        Cli.Result users = Cli.types("user", "list", "--data", "" + node.folder().resolve("data"));
+        Cli.Result users = Cli.run("user", "list", "--data", "" + node.folder().resolve("data"));
 
         assertThat(users.text()).contains("nacos");
         assertThat(users.status()).isZero();
@@ -65,6 +65,6 @@ final class TlsCommandLineTest {
         String[] all = new String[words.length + further.length];
         System.arraycopy(words, 0, all, 0, words.length);
         System.arraycopy(further, 0, all, words.length, further.length);
-        return Cli.types(all);
+        return Cli.run(all);
     }
 }

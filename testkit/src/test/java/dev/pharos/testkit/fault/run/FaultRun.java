@@ -126,7 +126,7 @@ final class FaultRun implements AutoCloseable {
                                                         && now.contains("changes-lost")));
         if (health.contains("removals-held")) {
             Cli.Result said =
-                    Cli.typesAfter(
+                    Cli.runAsProcess(
                             cluster.network().inside(0),
                             "database",
                             "accept-loss",
