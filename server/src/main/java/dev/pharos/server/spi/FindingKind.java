@@ -1,6 +1,7 @@
 package dev.pharos.server.spi;
 
 import dev.pharos.server.spi.Findings.Finding;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -8,7 +9,8 @@ import java.util.stream.Stream;
 /**
  * Catalogue of all findings: a code, then cause and remedy, each in English and in Chinese. Kinds
  * that are forms of one condition share their code. {@code docs/troubleshooting.md} is written from
- * this list. Findings need no login, so they name no services or configurations.
+ * this list. A finding that names a namespace, service or configuration must say so with {@code
+ * Finding.naming}, because health needs no login.
  */
 public enum FindingKind {
     // The list of nodes, and the nodes in it.
@@ -655,6 +657,13 @@ public enum FindingKind {
             "DNS 配置了命名空间 {place}，但它尚未创建，也没有任何服务",
             "correct nacos.naming.dns.namespace, which takes ids, or create the namespace",
             "请更正 nacos.naming.dns.namespace（应填写命名空间 ID），或创建该命名空间"),
+    NAMESPACE_NAME_USED(
+            "namespace-name-used",
+            "clients use \"{place}\" as their namespace, but that is the name of a namespace and not"
+                    + " its id, so they do not get its configurations and services: {clients}",
+            "客户端把“{place}”用作命名空间，但它是命名空间的名称而不是 ID，因此获取不到该命名空间的配置和服务：{clients}",
+            "set the namespace of these clients to the id {id}, and restart them",
+            "请将这些客户端的命名空间改为 ID {id}，然后重启它们"),
     INSTANCES_NOT_CHECKED(
             "instances-not-checked",
             "persistent instances outside the allowed networks are not checked and keep their"
