@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.server.text.TextEncoding;
+
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -12,12 +15,16 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HexFormat;
-import picocli.CommandLine.Option;
+import java.util.regex.Pattern;
 
 /**
  * Reads the content of a configuration from a file or standard input, and converts its encoding.
  */
 final class ContentFile {
+    /** Latin, Greek and Cyrillic text, whose bytes in UTF-8 are also Chinese characters in GBK. */
+    private static final Pattern EUROPEAN_TEXT =
+            Pattern.compile("[\\x{00}-\\x{17F}\\x{386}-\\x{3CE}\\x{400}-\\x{45F}]*");
+
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
@@ -44,14 +51,35 @@ final class ContentFile {
     }
 
     /**
-     * Returns the text of one of many files, which different editors may have saved: the requested
-     * encoding is for those that are neither UTF-8 nor marked as UTF-16.
+     * Returns the text of one of many files, which different editors may have saved. The requested
+     * encoding applies unless the file has a byte-order mark or is certainly UTF-8. Fails for a
+     * file that is plausible text both in UTF-8 and in the requested encoding.
      */
     String decodeOneOfMany(String name, byte[] bytes) throws IOException {
         Charset requested = requested();
         Charset likely = TextEncoding.detect(bytes);
-        boolean isCertain = likely.equals(UTF_8) || new String(bytes, likely).startsWith("\uFEFF");
-        return decode(name, bytes, isCertain ? likely : requested);
+        String text = new String(bytes, likely);
+        if (text.startsWith("\uFEFF")) {
+            return decode(name, bytes, likely);
+        }
+        if (!likely.equals(UTF_8)) {
+            return decode(name, bytes, requested);
+        }
+        String converted = new String(bytes, requested);
+        if (wouldGarble(bytes, requested)
+                || converted.equals(text)
+                || converted.contains("\uFFFD")) {
+            return text;
+        }
+        if (EUROPEAN_TEXT.matcher(text).matches()) {
+            throw new IOException(
+                    name
+                            + " is valid both in UTF-8 and in "
+                            + requested
+                            + ", with different characters (save all files of the folder in"
+                            + " UTF-8, and leave out --encoding)");
+        }
+        return converted;
     }
 
     private static String decode(String name, byte[] bytes, Charset requested) throws IOException {
@@ -90,12 +118,15 @@ final class ContentFile {
     }
 
     /**
-     * Returns whether text in UTF-8 would lose its meaning in another encoding. Only UTF-8 has
-     * valid characters of three bytes by anything but chance.
+     * Returns whether text in UTF-8 would lose its meaning in another encoding. Text in GBK can by
+     * chance be valid UTF-8 with characters of two bytes, but hardly with characters of three. Text
+     * with one byte for each character is hardly ever valid UTF-8, unless it is ASCII.
      */
     private static boolean wouldGarble(byte[] utf8, Charset other) {
+        boolean isSingleByte = other.canEncode() && other.newEncoder().maxBytesPerChar() == 1;
+        int firstCertain = isSingleByte ? 0x80 : 0x800;
         return other.name().startsWith("UTF-")
-                || new String(utf8, UTF_8).chars().anyMatch(c -> c >= 0x800);
+                || new String(utf8, UTF_8).chars().anyMatch(c -> c >= firstCertain);
     }
 
     private static int firstZero(byte[] bytes) {
