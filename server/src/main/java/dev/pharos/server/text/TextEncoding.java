@@ -83,7 +83,7 @@ public final class TextEncoding {
     }
 
     /** Decodes UTF-8; returns nothing if any byte is invalid. */
-    static Optional<String> utf8(byte[] bytes) {
+    public static Optional<String> utf8(byte[] bytes) {
         String text = new String(bytes, UTF_8);
         return Arrays.equals(text.getBytes(UTF_8), bytes) ? Optional.of(text) : Optional.empty();
     }

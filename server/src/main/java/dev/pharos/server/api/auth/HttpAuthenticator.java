@@ -1,5 +1,6 @@
 package dev.pharos.server.api.auth;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.access.User;
@@ -15,16 +16,19 @@ import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.account.AccessWriter;
 import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.text.TextEncoding;
+
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * Recognizes callers by a token, in the header {@code Authorization} or {@code accessToken} or in
- * the parameter {@code accessToken}; by a user name and password in the parameters, or at {@code
- * /prometheus} by HTTP Basic; or by the configured identity of a server.
+ * the parameter {@code accessToken}; by a user name and password in the parameters or in headers,
+ * or at {@code /prometheus} by HTTP Basic; or by the configured identity of a server.
  *
  * <p>Source: Nacos 2.5.1.
  */
@@ -104,9 +108,14 @@ public record HttpAuthenticator(
         }
         // Prometheus cannot renew a token.
         Optional<Credentials> sent =
-                api == Api.PROMETHEUS
-                        ? Credentials.basic(call).or(() -> Credentials.parameters(call))
-                        : Credentials.parameters(call);
+                (api == Api.PROMETHEUS ? Credentials.basic(call) : Optional.<Credentials>empty())
+                        .or(() -> Credentials.of(call::parameter))
+                        .or(
+                                () ->
+                                        Credentials.of(
+                                                name ->
+                                                        call.header(name)
+                                                                .map(Credentials::inUtf8)));
         if (sent.isEmpty() || api == Api.AUTH_V1 || api == Api.AUTH_V3) {
             throw new FaultException(new Fault.Unauthenticated("user not found: log in first"));
         }
@@ -117,12 +126,18 @@ public record HttpAuthenticator(
     private record Credentials(String user, String password) {
         private static final String BASIC = "Basic ";
 
-        static Optional<Credentials> parameters(HttpCall call) {
-            return call.parameter("username")
+        /** Reads parameters or headers. nacos-mcp-router can log in only with headers. */
+        static Optional<Credentials> of(Function<String, Optional<String>> values) {
+            return values.apply("username")
                     .flatMap(
                             user ->
-                                    call.parameter("password")
+                                    values.apply("password")
                                             .map(password -> new Credentials(user, password)));
+        }
+
+        /** Decodes a header as UTF-8 if its bytes are valid UTF-8; the server reads ISO 8859-1. */
+        static String inUtf8(String header) {
+            return TextEncoding.utf8(header.getBytes(ISO_8859_1)).orElse(header);
         }
 
         /** Source: RFC 7617. */

@@ -7,6 +7,7 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.api.json.ConfigJson;
 import dev.pharos.server.api.json.JsonWriter;
+
 import org.jspecify.annotations.Nullable;
 
 /** JSON of configurations in API v3. Source: golden 52-admin-config-v3. */
@@ -15,7 +16,11 @@ final class ConfigInfoJson {
 
     /** Writes a configuration without its content, as lists show it. */
     static void summary(JsonWriter json, Configuration config) {
-        summary(json, config.id(), config.key(), config.content().md5());
+        summary(json, config, config.key().namespace().id());
+    }
+
+    private static void summary(JsonWriter json, Configuration config, String namespace) {
+        summary(json, config.id(), namespace, config.key(), config.content().md5());
         json.text("type", config.content().type())
                 .text("appName", config.metadata().app().orElse(""))
                 .number("createTime", config.created().atMillis())
@@ -32,8 +37,8 @@ final class ConfigInfoJson {
     }
 
     /** Writes a configuration with its content and metadata. */
-    static void detail(JsonWriter json, Configuration config) {
-        summary(json, config);
+    static void detail(JsonWriter json, Configuration config, String namespace) {
+        summary(json, config, namespace);
         json.text("content", config.content().text())
                 .textOrNull("desc", config.metadata().desc().orElse(null))
                 .text("encryptedDataKey", config.content().encryptedKey())
@@ -91,8 +96,13 @@ final class ConfigInfoJson {
     }
 
     private static void summary(JsonWriter json, long id, ConfigKey key, @Nullable String md5) {
+        summary(json, id, key.namespace().id(), key, md5);
+    }
+
+    private static void summary(
+            JsonWriter json, long id, String namespace, ConfigKey key, @Nullable String md5) {
         json.text("id", Long.toString(id))
-                .text("namespaceId", key.namespace().id())
+                .text("namespaceId", namespace)
                 .text("groupName", key.group())
                 .text("dataId", key.dataId())
                 .textOrNull("md5", md5);

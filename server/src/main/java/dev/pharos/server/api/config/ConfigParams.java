@@ -11,8 +11,10 @@ import dev.pharos.core.config.ConfigReader;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.api.endpoint.Api;
+import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.service.config.ConfigSearch;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -99,7 +101,7 @@ public final class ConfigParams {
     }
 
     static Param<List<String>> list(String name) {
-        return text(name).about("with commas between").as(CommaList::parse).or(List.of());
+        return Field.list(name).about("with commas between").as(CommaList::parse).or(List.of());
     }
 
     private static Optional<Expected> condition(

@@ -31,11 +31,13 @@ import dev.pharos.server.api.response.ResultsV1;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.service.config.ConfigSearch;
 import dev.pharos.server.service.config.ConfigService;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Finds configurations, and shows them to operators with their metadata. */
 public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) implements Endpoints {
@@ -125,12 +127,7 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
                         .at(V1)
                         .when(text("show").is("all"))
                         .takes(KEY)
-                        .immediate(
-                                r ->
-                                        ConfigResponses.json(
-                                                formal(r)
-                                                        .map(ConfigJson::object)
-                                                        .orElse(new byte[0]))),
+                        .immediate(this::detailV1),
                 get(USER, "Shows a configuration with its metadata")
                         .at("/v3/admin/cs/config", "/v3/console/cs/config")
                         .takes(KEY)
@@ -188,6 +185,24 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
                                 : ConfigJson::listed));
     }
 
+    private HttpResponse detailV1(Request request) {
+        String tenant = requestedTenant(request).orElse("");
+        return ConfigResponses.json(
+                formal(request).map(one -> ConfigJson.object(one, tenant)).orElse(new byte[0]));
+    }
+
+    /**
+     * Returns the namespace as the parameter {@code tenant} spells it. The public namespace has
+     * several spellings, and Terraform replaces a configuration if it reads back another one.
+     */
+    private static Optional<String> requestedTenant(Request request) {
+        Namespace namespace = request.get(KEY).namespace();
+        return request.call()
+                .parameter("tenant")
+                .filter(spelling -> Namespace.of(spelling).equals(namespace))
+                .map(String::strip);
+    }
+
     /** A console asks whether a configuration exists before it creates one. */
     private HttpResponse detail(Request request) {
         Optional<Configuration> found = formal(request);
@@ -195,7 +210,8 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
             throw new FaultException(
                     new Fault.NotFound("configuration", request.get(KEY).toString()));
         }
-        return found.map(one -> Results.object(json -> ConfigInfoJson.detail(json, one)))
+        String namespace = requestedTenant(request).orElse(request.get(KEY).namespace().id());
+        return found.map(one -> Results.object(json -> ConfigInfoJson.detail(json, one, namespace)))
                 .orElseGet(Results::none);
     }
 

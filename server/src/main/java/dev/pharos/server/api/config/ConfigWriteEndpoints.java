@@ -16,6 +16,7 @@ import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
@@ -24,10 +25,12 @@ import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.PublishRequest;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /** Publishes and removes configurations. */
 public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
@@ -60,11 +63,11 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
 
     private static final Param<Optional<String>> APP_NAME = text("appName").optional();
     private static final Param<Optional<List<String>>> TAGS =
-            text("configTags")
+            Field.list("configTags")
                     .as(CommaList::parse)
                     .optional()
-                    .in(CONFIG_V1, text("config_tags").as(CommaList::parse).optional());
-    private static final Param<Optional<String>> DESC = text("desc").optional();
+                    .in(CONFIG_V1, Field.list("config_tags").as(CommaList::parse).optional());
+    private static final Param<Optional<String>> DESC = exact("desc").optional();
     private static final Param<Optional<String>> USE = text("use").optional();
     private static final Param<Optional<String>> EFFECT = text("effect").optional();
     private static final Param<Optional<String>> SCHEMA = text("schema").optional();
@@ -93,14 +96,14 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                     .as(CommaList::parse)
                     .optional();
     private static final Param<List<Long>> IDS =
-            text("ids")
+            Field.list("ids")
                     .longIntegers()
                     .required()
                     .in(
                             CONFIG_V1,
                             Param.of(
-                                    text("ids").required(),
-                                    text("ids").longIntegers().or(List.of()),
+                                    Field.list("ids").required(),
+                                    Field.list("ids").longIntegers().or(List.of()),
                                     (_, ids) -> ids));
 
     @Override

@@ -4,6 +4,7 @@ import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
+
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.pharos.core.config.NamespaceDefinition;
@@ -23,6 +24,7 @@ import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.response.ResultCode;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.config.NamespaceService;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -59,7 +61,7 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
                                     .or(""));
     private static final Param<String> NAME =
             text("namespaceName").as(NamespaceEndpoints::name).required();
-    private static final Param<String> DESC = text("namespaceDesc").or("");
+    private static final Param<String> DESC = Field.exact("namespaceDesc").or("");
 
     @Override
     public List<Endpoint> endpoints() {

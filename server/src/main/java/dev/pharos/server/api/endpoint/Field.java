@@ -8,6 +8,9 @@ import dev.pharos.server.api.endpoint.FieldSpec.Place;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -19,14 +22,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Builder of a {@link Param} that has a name in the request: {@code text("port").integer().or(0)}.
  * It begins with the place of the value, may convert it, and ends with the rule for an absent one.
  *
- * <p>Below {@code /v1/cs} parameters are never trimmed, an empty one is a value, and several of one
- * name are joined with commas. Source: Nacos 2.5.1.
+ * <p>Below {@code /v1/cs} parameters are never trimmed, and an empty one is a value. Source: Nacos
+ * 2.5.1. A request that gives a field two different values is refused, also if it uses an older
+ * name for one of them.
  *
  * <p>Fails: when a request is read, {@code Invalid} with the name of the field.
  */
@@ -59,29 +62,58 @@ public final class Field<T> {
 
     /** Begins a parameter that is trimmed; a blank one is absent. */
     public static Field<String> text(String name) {
-        return parameter(name, value -> value.isBlank() ? null : value.strip());
+        return parameter(name, Field::trimmed, HttpCall::parameter);
     }
 
     /** Begins a parameter that is taken as sent; an empty one is absent. */
     public static Field<String> exact(String name) {
-        return parameter(name, value -> value.isEmpty() ? null : value);
+        return parameter(name, Field::nonEmpty, HttpCall::parameter);
     }
 
     /** Begins a parameter that is taken as sent, also if it is empty. */
     public static Field<String> raw(String name) {
-        return parameter(name, value -> value);
+        return parameter(name, value -> value, HttpCall::parameter);
     }
 
-    private static Field<String> parameter(String name, Function<String, @Nullable String> rule) {
+    /**
+     * Begins a list with commas between its items. A repeated parameter adds items, and an empty
+     * one is a value.
+     */
+    public static Field<String> list(String name) {
+        return parameter(
+                name,
+                value -> value,
+                (call, one) ->
+                        call.parameters(one).stream().distinct().reduce((a, b) -> a + "," + b));
+    }
+
+    /**
+     * Begins a parameter like {@link #exact}, but takes the first of different values. Use it only
+     * where a recorded answer of Nacos requires that.
+     */
+    public static Field<String> firstOfSeveral(String name) {
+        return parameter(
+                name, Field::nonEmpty, (call, one) -> call.parameters(one).stream().findFirst());
+    }
+
+    private static @Nullable String trimmed(String value) {
+        return value.isBlank() ? null : value.strip();
+    }
+
+    private static @Nullable String nonEmpty(String value) {
+        return value.isEmpty() ? null : value;
+    }
+
+    private static Field<String> parameter(
+            String name,
+            Function<String, @Nullable String> rule,
+            BiFunction<HttpCall, String, Optional<String>> lookup) {
         return new Field<>(
                 List.of(name),
                 Place.PARAMETER,
                 (request, one) -> {
-                    if (request.api() != Api.CONFIG_V1) {
-                        return request.call().parameter(one).map(rule);
-                    }
-                    List<String> all = request.call().parameters(one);
-                    return all.isEmpty() ? Optional.empty() : Optional.of(String.join(",", all));
+                    Optional<String> sent = lookup.apply(request.call(), one);
+                    return request.api() == Api.CONFIG_V1 ? sent : sent.map(rule);
                 });
     }
 
@@ -93,9 +125,15 @@ public final class Field<T> {
                 (request, one) -> {
                     HttpCall call = request.call();
                     boolean isJson = call.contentType().orElse("").contains("json");
-                    return (isJson ? Json.parse(call.body()).text(one) : call.parameter(one))
-                            .map(String::strip)
-                            .filter(value -> !value.isEmpty());
+                    Optional<String> parameter = call.parameter(one).map(Field::trimmed);
+                    if (!isJson) {
+                        return parameter;
+                    }
+                    Optional<String> member = Json.parse(call.body()).text(one).map(Field::trimmed);
+                    if (member.isPresent() && parameter.isPresent() && !member.equals(parameter)) {
+                        throw HttpCall.conflictingValues(one);
+                    }
+                    return member;
                 });
     }
 
@@ -128,7 +166,7 @@ public final class Field<T> {
                 .required();
     }
 
-    /** Adds an older name, which counts if the others have no value. */
+    /** Adds an older name. A request may use both names if their values agree. */
     public Field<T> formerly(String name) {
         names.add(name);
         return this;
@@ -348,9 +386,14 @@ public final class Field<T> {
     }
 
     private Optional<T> read(Request request) {
-        Optional<T> value = Optional.empty();
-        for (int i = 0; i < names.size() && value.isEmpty(); i++) {
-            value = source.read(request, names.get(i));
+        Optional<T> value = source.read(request, names.getFirst());
+        for (int i = 1; i < names.size(); i++) {
+            Optional<T> other = source.read(request, names.get(i));
+            if (value.isEmpty()) {
+                value = other;
+            } else if (other.isPresent() && !other.equals(value)) {
+                throw HttpCall.conflictingValues(String.join(" or ", names));
+            }
         }
         return value;
     }

@@ -2,8 +2,14 @@ package dev.pharos.server.api.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
+
+import org.jspecify.annotations.Nullable;
+
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
@@ -18,11 +24,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP request that has arrived completely. Query and form body are one set of parameters: the
- * values of the query come first, and of several values the first one counts.
+ * values of the query come first. A parameter may be repeated with the same value, as clients 1.1.3
+ * do.
  *
  * <p>Thread: one at a time.
  */
@@ -102,18 +108,32 @@ public final class HttpCall {
     }
 
     /**
-     * Returns the first value of a parameter; a parameter without a value is an empty string.
+     * Returns the value of a parameter; a parameter without a value is an empty string.
      *
-     * @throws dev.pharos.core.model.FaultException Invalid when this value cannot be decoded; a
-     *     malformed value that no endpoint reads is ignored, as in Nacos
+     * @throws dev.pharos.core.model.FaultException Invalid when the parameter has different values,
+     *     or when a value cannot be decoded. Parameters that no endpoint reads are ignored, as in
+     *     Nacos
      */
     public Optional<String> parameter(String name) {
-        String value = query().first(name);
-        return Optional.ofNullable(value != null ? value : form().first(name));
+        List<String> values = parameters(name);
+        for (int i = 1; i < values.size(); i++) {
+            if (!values.get(i).equals(values.getFirst())) {
+                throw conflictingValues(name);
+            }
+        }
+        return values.isEmpty() ? Optional.empty() : Optional.of(values.getFirst());
+    }
+
+    /** Returns the refusal of different values. It omits them, because they may be passwords. */
+    public static FaultException conflictingValues(String name) {
+        return new FaultException(
+                new Fault.Invalid(
+                        name, "given more than once, with different values", "one value"));
     }
 
     /**
-     * Returns all values of a parameter, those of the query first. Fails like {@link #parameter}.
+     * Returns all values of a parameter, those of the query first. Fails: {@code Invalid} if a
+     * value cannot be decoded.
      */
     public List<String> parameters(String name) {
         List<String> values = new ArrayList<>();
@@ -130,7 +150,9 @@ public final class HttpCall {
         return names;
     }
 
-    /** Returns a file of a multipart body; the first one when several have the name. */
+    /**
+     * Returns a file of a multipart body. Fails: {@code Invalid} if several files have the name.
+     */
     public Optional<Upload> file(String name) {
         return form() instanceof RequestParameters.Multipart parts
                 ? parts.file(name)

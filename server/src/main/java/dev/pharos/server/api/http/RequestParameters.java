@@ -6,18 +6,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.http.HttpCall.Upload;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Parameters from one part of a request: its query or its body. */
 sealed interface RequestParameters {
@@ -26,9 +29,6 @@ sealed interface RequestParameters {
 
     /** The character that Java puts in place of malformed bytes. */
     char REPLACEMENT = 0xfffd;
-
-    /** Returns the first value, or null when there is none. */
-    @Nullable String first(String name);
 
     /** Appends all values, in order. */
     void all(String name, List<String> into);
@@ -181,16 +181,6 @@ sealed interface RequestParameters {
         }
 
         @Override
-        public @Nullable String first(String name) {
-            for (int i = 0; i < used; i += STRIDE) {
-                if (isNamed(i, name)) {
-                    return value(i, name);
-                }
-            }
-            return null;
-        }
-
-        @Override
         public void all(String name, List<String> into) {
             for (int i = 0; i < used; i += STRIDE) {
                 if (isNamed(i, name)) {
@@ -278,6 +268,7 @@ sealed interface RequestParameters {
         private final Charset charset;
         private final List<Field> fields = new ArrayList<>();
         private final Map<String, Upload> files = new LinkedHashMap<>();
+        private final Set<String> repeatedFiles = new HashSet<>();
 
         Multipart(String contentType, byte[] body) {
             this.body = body;
@@ -292,16 +283,6 @@ sealed interface RequestParameters {
         }
 
         @Override
-        public @Nullable String first(String name) {
-            for (Field field : fields) {
-                if (field.name().equals(name)) {
-                    return field.value();
-                }
-            }
-            return null;
-        }
-
-        @Override
         public void all(String name, List<String> into) {
             fields.stream().filter(f -> f.name().equals(name)).map(Field::value).forEach(into::add);
         }
@@ -312,6 +293,9 @@ sealed interface RequestParameters {
         }
 
         Optional<Upload> file(String name) {
+            if (repeatedFiles.contains(name)) {
+                throw HttpCall.conflictingValues(name);
+            }
             return Optional.ofNullable(files.get(name));
         }
 
@@ -354,8 +338,10 @@ sealed interface RequestParameters {
             }
             if (disposition.toLowerCase(Locale.ROOT).contains("filename=")) {
                 byte[] content = Arrays.copyOfRange(body, from, to);
-                files.putIfAbsent(
-                        name, new Upload(attribute(disposition, "filename"), type, content));
+                if (files.put(name, new Upload(attribute(disposition, "filename"), type, content))
+                        != null) {
+                    repeatedFiles.add(name);
+                }
             } else {
                 fields.add(new Field(name, plain(name, from, to)));
             }

@@ -9,13 +9,15 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.Page;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 
 /** The JSON of configurations as Nacos 2.5.1 writes it (golden 20 and 22). */
 public final class ConfigJson {
@@ -35,15 +37,16 @@ public final class ConfigJson {
                 .array("pageItems", page.items(), item);
     }
 
-    public static byte[] object(Configuration config) {
-        return JsonWriter.object(json -> all(json, config));
+    /** Returns a configuration with all its members; {@code tenant} names its namespace. */
+    public static byte[] object(Configuration config, String tenant) {
+        return JsonWriter.object(json -> all(json, config, tenant));
     }
 
     /** Writes all members of a configuration. */
-    private static void all(JsonWriter json, Configuration config) {
+    private static void all(JsonWriter json, Configuration config, String tenant) {
         head(json, config, config.content().text(), config.content().md5())
                 .textOrNull("encryptedDataKey", config.content().encryptedKey())
-                .text("tenant", tenant(config.key().namespace()))
+                .text("tenant", tenant)
                 .text("appName", config.metadata().app().orElse(""))
                 .textOrNull("type", config.content().type());
         metadata(json, config);

@@ -7,7 +7,9 @@ import static dev.pharos.server.api.endpoint.Field.text;
 import static dev.pharos.server.api.naming.NamingParams.CLUSTER;
 import static dev.pharos.server.api.naming.NamingParams.DOM;
 import static dev.pharos.server.api.naming.NamingParams.HEALTHY_ONLY;
+import static dev.pharos.server.api.naming.NamingParams.LISTED_SERVICE_V1;
 import static dev.pharos.server.api.naming.NamingParams.SERVICE;
+
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.pharos.core.model.ServiceName;
@@ -28,6 +30,7 @@ import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.NamingSettingsService;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.ServiceList;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -63,7 +66,7 @@ public record DiscoveryEndpoints(
         return List.of(
                 get(USER, "Lists the enabled instances of a service, and subscribes a 1.x client")
                         .at("/v1/ns/instance/list")
-                        .takes(SERVICE, CLUSTERS, HEALTHY_ONLY, UDP_IP, UDP_PORT)
+                        .takes(LISTED_SERVICE_V1, CLUSTERS, HEALTHY_ONLY, UDP_IP, UDP_PORT)
                         .async(this::listV1),
                 get(USER, "Lists the enabled instances of a service")
                         .at("/v2/ns/instance/list")
@@ -84,7 +87,7 @@ public record DiscoveryEndpoints(
     }
 
     private CompletionStage<HttpResponse> listV1(Request request) {
-        ServiceName service = request.get(SERVICE);
+        ServiceName service = request.get(LISTED_SERVICE_V1);
         String clusters = request.get(CLUSTERS);
         Caller caller = request.caller();
         if (!caller.isSdk() && !instances.isValidName(service)) {

@@ -18,6 +18,7 @@ import dev.pharos.server.api.json.GroupedNames;
 import dev.pharos.server.api.json.MetadataParser;
 import dev.pharos.server.api.json.NameExpression;
 import dev.pharos.server.spi.AddressFilter;
+
 import java.util.Collections;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -42,6 +43,10 @@ public final class NamingParams {
                             NAMESPACE,
                             (name, group, namespace) -> new ServiceName(namespace, group, name))
                     .in(NAMING_V1, serviceV1(exact("serviceName").formerly("dom")));
+
+    /** Service of a list in v1. Source: golden 11-naming-v1-bad-input/list-dup-param. */
+    static final Param<ServiceName> LISTED_SERVICE_V1 =
+            serviceV1(Field.firstOfSeveral("serviceName").formerly("dom"));
 
     /** Service at the paths that only Nacos 1.1.3 has. */
     static final Param<ServiceName> DOM = serviceV1(exact("dom"));

@@ -5,6 +5,7 @@ import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Api.CONFIG_V1;
 import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static dev.pharos.server.api.endpoint.Field.text;
+
 import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import dev.pharos.core.model.Namespace;
@@ -24,6 +25,7 @@ import dev.pharos.server.service.config.ConfigImportService.ImportPolicy;
 import dev.pharos.server.service.config.ConfigImportService.Progress;
 import dev.pharos.server.service.config.ConfigImportService.Target;
 import dev.pharos.server.service.config.ConfigSearch;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -70,7 +72,7 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
             selection("cfgId", "group", "dataId")
                     .in(Api.ADMIN_V3, selection("configId", "targetGroupName", "targetDataId"));
 
-    private static final Param<List<Long>> IDS = text("ids").longIntegers().or(List.of());
+    private static final Param<List<Long>> IDS = Field.list("ids").longIntegers().or(List.of());
     private static final Param<String> DATA_ID = text("dataId").or("");
     private static final Param<String> GROUP = text("group").or("");
     private static final Param<ConfigSearch> SEARCH =

@@ -4,12 +4,15 @@ import static dev.pharos.server.api.endpoint.EndpointCalls.value;
 import static dev.pharos.server.api.endpoint.Field.exact;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pharos.core.model.FaultException;
-import java.util.List;
+
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
 
 final class FieldTest {
     @Test
@@ -30,9 +33,11 @@ final class FieldTest {
     }
 
     @Test
-    void joinsValuesOfOneNameOnlyForConfigurationsOfV1() {
-        assertThat(value(text("a").required(), "/v1/cs?a=x+&a=y")).isEqualTo("x ,y");
-        assertThat(value(text("a").required(), "/v2/cs?a=x+&a=y")).isEqualTo("x");
+    void joinsValuesOfOneNameOnlyForLists() {
+        assertThat(value(Field.list("a").required(), "/v1/cs?a=x&a=y&a=x")).isEqualTo("x,y");
+        assertThat(value(text("a").required(), "/v1/cs?a=x&a=x")).isEqualTo("x");
+        assertThatThrownBy(() -> value(text("a").required(), "/v2/cs?a=x&a=y"))
+                .hasMessageContaining("with different values");
     }
 
     @Test

@@ -1,19 +1,22 @@
 package dev.pharos.server.api.http;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import java.nio.charset.Charset;
-import java.util.List;
-import java.util.Map;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.nio.charset.Charset;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Tests the parameters of a call from query, form and multipart body, and the parsing of its
@@ -23,9 +26,11 @@ final class HttpCallTest {
     private static final String FORM = "application/x-www-form-urlencoded";
 
     @Test
-    void readsTheQueryBeforeTheBodyAndTheFirstValueFirst() {
-        HttpCall call = posted("/p?a=q1&b=q2&a=q3", FORM, "a=f1&c=f2");
-        assertThat(call.parameter("a")).contains("q1");
+    void acceptsARepeatedParameterOnlyWithTheSameValue() {
+        HttpCall call = posted("/p?a=q1&b=q2&a=q3", FORM, "a=f1&c=f2&b=q2");
+        assertThatThrownBy(() -> call.parameter("a"))
+                .hasMessageContaining("a: given more than once");
+        assertThat(call.parameter("b")).contains("q2");
         assertThat(call.parameters("a")).containsExactly("q1", "q3", "f1");
         assertThat(call.parameter("c")).contains("f2");
         assertThat(call.parameterNames()).containsExactly("a", "b", "c");

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.fuzz.Parser;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -73,7 +74,6 @@ public final class HttpParsers {
         Set<String> names = new LinkedHashSet<>();
         parameters.names(names);
         for (String name : names.stream().limit(8).toList()) {
-            var _ = parameters.first(name);
             parameters.all(name, new ArrayList<>());
         }
     }
