@@ -30,28 +30,30 @@
         <maven.compiler.release>25</maven.compiler.release>
 
         <bcrypt.version>0.10.2</bcrypt.version>
-        <grpc.version>1.85.1</grpc.version>
+        <grpc.version>1.86.0</grpc.version>
         <hikari.version>7.1.0</hikari.version>
-        <commons-io.version>2.21.0</commons-io.version>
-        <jackson.version>2.22.4</jackson.version>
-        <ldapsdk.version>7.0.3</ldapsdk.version>
+        <commons-io.version>2.22.0</commons-io.version>
+        <jackson.version>2.23.1</jackson.version>
+        <ldapsdk.version>7.0.7</ldapsdk.version>
         <java-diff-utils.version>4.18</java-diff-utils.version>
         <jctools.version>4.0.7</jctools.version>
-        <jraft.version>1.3.15.bugfix</jraft.version>
-        <jspecify.version>1.0.0</jspecify.version>
-        <logback.version>1.5.34</logback.version>
+        <jraft.version>1.4.1</jraft.version>
+        <jspecify.version>1.0.1</jspecify.version>
+        <logback.version>1.6.10</logback.version>
         <picocli.version>4.7.7</picocli.version>
-        <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-        <mariadb.version>3.5.8</mariadb.version>
-        <micrometer.version>1.17.2</micrometer.version>
-        <prometheus.version>1.7.0</prometheus.version>
-        <netty.version>4.2.18.Final</netty.version>
+        <!-- The version of Spring Boot in testkit/clients/spring, whose loader the syntax check predicts. -->
+        <snakeyaml.version>2.5</snakeyaml.version>
+        <mariadb.version>3.5.11</mariadb.version>
+        <micrometer.version>1.18.1</micrometer.version>
+        <prometheus.version>1.10.0</prometheus.version>
+        <netty.version>4.2.22.Final</netty.version>
+        <!-- Stays at 3.x, because the messages of the Raft library were generated for it. -->
         <protobuf.version>3.25.9</protobuf.version>
-        <slf4j.version>2.0.18</slf4j.version>
+        <slf4j.version>2.0.19</slf4j.version>
 
-        <archunit.version>1.5.0</archunit.version>
+        <archunit.version>1.5.1</archunit.version>
         <assertj.version>3.27.7</assertj.version>
-        <awaitility.version>4.3.0</awaitility.version>
+        <awaitility.version>4.4.1</awaitility.version>
         <jazzer.version>0.30.0</jazzer.version>
         <junit.version>6.1.3</junit.version>
         <!-- Version that the Raft library uses; for tests that compare its log with ours. -->
@@ -183,9 +185,9 @@
                 <version>${mariadb.version}</version>
             </dependency>
             <dependency>
-                <groupId>org.snakeyaml</groupId>
-                <artifactId>snakeyaml-engine</artifactId>
-                <version>${snakeyaml-engine.version}</version>
+                <groupId>org.yaml</groupId>
+                <artifactId>snakeyaml</artifactId>
+                <version>${snakeyaml.version}</version>
             </dependency>
             <dependency>
                 <groupId>info.picocli</groupId>
@@ -351,6 +353,19 @@
                             <version>${checkstyle.version}</version>
                         </dependency>
                     </dependencies>
+                </plugin>
+                <plugin>
+                    <!-- For ./pharos outdated. -->
+                    <groupId>org.codehaus.mojo</groupId>
+                    <artifactId>versions-maven-plugin</artifactId>
+                    <version>2.18.0</version>
+                    <configuration>
+                        <ignoredVersions>
+                            <!-- Previews, and the releases of commons-io that have a date as their version. -->
+                            <ignoredVersion>(?i).*[.-](alpha|beta|rc|cr|m)[.-]?\d*</ignoredVersion>
+                            <ignoredVersion>\d{8}.*</ignoredVersion>
+                        </ignoredVersions>
+                    </configuration>
                 </plugin>
                 <plugin>
                     <groupId>org.cyclonedx</groupId>

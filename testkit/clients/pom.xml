@@ -21,6 +21,7 @@
         <module>nacos-1.4</module>
         <module>nacos-2.5</module>
         <module>nacos-3.1</module>
+        <module>spring</module>
     </modules>
 
     <properties>

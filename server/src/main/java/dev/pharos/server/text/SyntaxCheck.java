@@ -1,29 +1,27 @@
 package dev.pharos.server.text;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.pharos.core.config.SyntaxProblem;
-import java.io.IOException;
-import java.io.StringReader;
-import java.io.UncheckedIOException;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import javax.xml.XMLConstants;
-import javax.xml.parsers.ParserConfigurationException;
-import javax.xml.parsers.SAXParserFactory;
-import org.xml.sax.InputSource;
+
 import org.xml.sax.SAXException;
 import org.xml.sax.SAXParseException;
 import org.xml.sax.helpers.DefaultHandler;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UnsupportedEncodingException;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+import javax.xml.XMLConstants;
+import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.parsers.SAXParserFactory;
+
 /**
- * Checks that a text parses as YAML, JSON, XML or properties. Builds no values, and loads nothing
- * that the text refers to.
+ * Predicts whether Spring Boot and Spring Cloud Alibaba can load a text as YAML, JSON, XML or
+ * properties. It loads nothing that the text refers to.
  */
 public final class SyntaxCheck {
 
@@ -31,6 +29,9 @@ public final class SyntaxCheck {
     public static final List<String> TYPES = List.of("yaml", "json", "xml", "properties");
 
     private static final Pattern UNICODE_ESCAPE = Pattern.compile("u\\p{XDigit}{4}");
+
+    /** A comment, or a line that has nothing but the backslash that joins it to the next line. */
+    private static final Pattern OUTSIDE_PROPERTY = Pattern.compile("[ \\t\\f]*+([#!]|\\\\\\z)");
 
     private SyntaxCheck() {}
 
@@ -42,47 +43,14 @@ public final class SyntaxCheck {
         }
         return switch (type) {
             case "yaml" -> YamlCheck.check(text);
-            case "json" -> json(text);
+            case "json" -> JsonCheck.check(text);
             case "xml" -> xml(text);
-            case "properties" -> properties(text);
+            case "properties" -> properties(content);
             default -> Optional.empty();
         };
     }
 
-    private static Optional<SyntaxProblem> json(String text) {
-        JsonFactory factory =
-                JsonFactory.builder()
-                        .streamReadConstraints(
-                                StreamReadConstraints.builder()
-                                        .maxStringLength(Integer.MAX_VALUE)
-                                        .build())
-                        .build();
-        try (JsonParser parser = factory.createParser(text)) {
-            try {
-                parser.nextToken();
-                parser.skipChildren().finishToken();
-                return parser.nextToken() == null
-                        ? Optional.empty()
-                        : json(parser.currentTokenLocation(), "more text follows the value");
-            } catch (JsonProcessingException broken) {
-                // What the parser adds in brackets or after a colon is about its own features.
-                String reason =
-                        broken.getOriginalMessage()
-                                .replaceAll(
-                                        "(?s) \\((for|start marker|not recog).*|: enable .*", "");
-                return json(
-                        Objects.requireNonNullElse(broken.getLocation(), parser.currentLocation()),
-                        reason);
-            }
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
-    }
-
-    private static Optional<SyntaxProblem> json(JsonLocation at, String reason) {
-        return Optional.of(new SyntaxProblem("JSON", at.getLineNr(), at.getColumnNr(), reason));
-    }
-
+    /** Parses the bytes in UTF-8 as Spring does, so the declared encoding must fit them. */
     private static Optional<SyntaxProblem> xml(String text) {
         try {
             SAXParserFactory factory = SAXParserFactory.newDefaultInstance();
@@ -92,7 +60,7 @@ public final class SyntaxCheck {
             factory.setFeature("http://xml.org/sax/features/external-general-entities", false);
             factory.setFeature("http://xml.org/sax/features/external-parameter-entities", false);
             factory.newSAXParser()
-                    .parse(new InputSource(new StringReader(text)), new DefaultHandler());
+                    .parse(new ByteArrayInputStream(text.getBytes(UTF_8)), new DefaultHandler());
             return Optional.empty();
         } catch (SAXParseException broken) {
             return Optional.of(
@@ -101,6 +69,10 @@ public final class SyntaxCheck {
                             Math.max(1, broken.getLineNumber()),
                             Math.max(1, broken.getColumnNumber()),
                             String.valueOf(broken.getMessage())));
+        } catch (UnsupportedEncodingException unknown) {
+            return Optional.of(
+                    new SyntaxProblem(
+                            "XML", 1, 1, "the encoding " + unknown.getMessage() + " is unknown"));
         } catch (SAXException | IOException broken) {
             return Optional.of(new SyntaxProblem("XML", 1, 1, String.valueOf(broken.getMessage())));
         } catch (ParserConfigurationException impossible) {
@@ -108,14 +80,16 @@ public final class SyntaxCheck {
         }
     }
 
-    /** A broken escape is all that {@link java.util.Properties} refuses, and it names no place. */
+    /**
+     * Finds a broken escape outside of comments, which is all that Spring refuses. Spring takes a
+     * byte order mark for the start of a key, so no comment can follow it.
+     */
     private static Optional<SyntaxProblem> properties(String text) {
         int number = 0;
-        boolean continues = false;
+        boolean continues = false; // whether an earlier line has begun this property
         for (String line : text.lines().toList()) {
             number++;
-            String start = line.stripLeading();
-            if (!continues && (start.startsWith("#") || start.startsWith("!"))) {
+            if (!continues && OUTSIDE_PROPERTY.matcher(line).lookingAt()) {
                 continue;
             }
             continues = false;

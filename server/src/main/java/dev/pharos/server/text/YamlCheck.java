@@ -1,141 +1,87 @@
 package dev.pharos.server.text;
 
 import dev.pharos.core.config.SyntaxProblem;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
+
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.constructor.DuplicateKeyException;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.parser.Parser;
+import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.reader.ReaderException;
+import org.yaml.snakeyaml.reader.StreamReader;
+
 import java.util.Optional;
-import java.util.Set;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
-import org.snakeyaml.engine.v2.common.Anchor;
-import org.snakeyaml.engine.v2.events.AliasEvent;
-import org.snakeyaml.engine.v2.events.CollectionEndEvent;
-import org.snakeyaml.engine.v2.events.CollectionStartEvent;
-import org.snakeyaml.engine.v2.events.Event;
-import org.snakeyaml.engine.v2.events.MappingStartEvent;
-import org.snakeyaml.engine.v2.events.NodeEvent;
-import org.snakeyaml.engine.v2.events.ScalarEvent;
-import org.snakeyaml.engine.v2.exceptions.Mark;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.ReaderException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * Checks YAML by its events, so that neither aliases nor depth can take memory or stack. Like
- * Spring, it refuses a key that a mapping has twice.
+ * Checks YAML with SnakeYAML, the loader of Spring Boot. A first pass parses the text and measures
+ * it. A second pass loads the text, if its size is safe for the memory of a node.
  */
 final class YamlCheck {
 
-    private static final int DEPTH_MAX = 200;
-
-    /** The library takes many times the length of a long value in memory. Unit: characters. */
+    /** Unit: characters. */
     private static final int LENGTH_MAX = 3_000_000;
 
-    /**
-     * The library copies what it holds whenever it reads more; its default makes that quadratic.
-     */
-    private static final int BUFFER_LENGTH = 1 << 16;
+    /** SnakeYAML needs quadratic time for a long line. Unit: characters. */
+    private static final int LINE_MAX = 1 << 18;
 
-    /** Open mapping or sequence. */
-    private static final class Level {
-        private final boolean isMapping;
-        private final Set<String> keys = new HashSet<>();
-        private int nodes;
-
-        Level(boolean isMapping) {
-            this.isMapping = isMapping;
-        }
-
-        /** Counts a child, and returns whether it is a key. */
-        boolean nextIsKey() {
-            return nodes++ % 2 == 0 && isMapping;
-        }
-    }
-
-    private final Deque<Level> open = new ArrayDeque<>();
-    private final Set<Anchor> anchors = new HashSet<>();
+    /** A loaded key or value takes about 300 bytes of memory. */
+    private static final int LOADED_NODES_MAX = 100_000;
 
     private YamlCheck() {}
 
     static Optional<SyntaxProblem> check(String text) {
         if (text.length() > LENGTH_MAX) {
-            return problem(
-                    Optional.empty(), "more than " + LENGTH_MAX + " characters cannot be checked");
+            return problem(1, 1, "more than " + LENGTH_MAX + " characters cannot be checked");
         }
-        LoadSettings settings =
-                LoadSettings.builder()
-                        .setCodePointLimit(Integer.MAX_VALUE)
-                        .setBufferSize(Math.min(text.length() + 1, BUFFER_LENGTH))
-                        .build();
-        YamlCheck check = new YamlCheck();
+        long shortLines = text.lines().takeWhile(line -> line.length() <= LINE_MAX).count();
+        if (shortLines < text.lines().count()) {
+            return problem(
+                    (int) shortLines + 1,
+                    1,
+                    "a line of more than " + LINE_MAX + " characters cannot be checked");
+        }
+        LoaderOptions options = SpringYamlLoader.options();
         try {
-            for (Event event : new Parse(settings).parseString(text)) {
-                Optional<String> reason = check.next(event);
-                if (reason.isPresent()) {
-                    return problem(event.getStartMark(), reason.get());
-                }
+            if (YamlSize.of(parser(text, options), options) <= LOADED_NODES_MAX) {
+                new SpringYamlLoader(options).load(parser(text, options));
             }
             return Optional.empty();
-        } catch (MarkedYamlEngineException broken) {
-            return problem(broken.getProblemMark(), broken.getProblem());
+        } catch (MarkedYAMLException broken) {
+            Mark at = broken.getProblemMark();
+            return problem(at.getLine() + 1, at.getColumn() + 1, reason(broken));
         } catch (ReaderException broken) {
             return unprintable(text, broken.getCodePoint());
-        } catch (YamlEngineException | IllegalArgumentException broken) {
-            return problem(Optional.empty(), String.valueOf(broken.getMessage()));
+        } catch (YAMLException | IllegalArgumentException broken) {
+            return problem(1, 1, String.valueOf(broken.getMessage()));
         }
     }
 
-    /** Returns what is wrong with an event; empty if nothing is. */
-    private Optional<String> next(Event event) {
-        if (event instanceof CollectionEndEvent) {
-            open.pop();
+    private static Parser parser(String text, LoaderOptions options) {
+        return new ParserImpl(new StreamReader(text), options);
+    }
+
+    /** Rewords the two most common problems. */
+    private static String reason(MarkedYAMLException broken) {
+        String reason = broken.getProblem();
+        if (broken instanceof DuplicateKeyException) {
+            return "the key " + reason.replaceFirst("found duplicate key ", "") + " is there twice";
         }
-        if (!(event instanceof NodeEvent node)) {
-            return Optional.empty();
-        }
-        Level parent = open.peek();
-        if (parent != null
-                && parent.nextIsKey()
-                && node instanceof ScalarEvent key
-                && !key.getValue().equals("<<")
-                && !parent.keys.add(key.getValue())) {
-            return Optional.of("the key " + key.getValue() + " is there twice");
-        }
-        if (node instanceof AliasEvent alias) {
-            return anchors.contains(alias.getAlias())
-                    ? Optional.empty()
-                    : Optional.of(
-                            "no anchor is named "
-                                    + alias.getAlias()
-                                    + "; quote a text that begins with *");
-        }
-        node.getAnchor().ifPresent(anchors::add);
-        if (node instanceof CollectionStartEvent) {
-            open.push(new Level(node instanceof MappingStartEvent));
-        }
-        return open.size() > DEPTH_MAX
-                ? Optional.of("more than " + DEPTH_MAX + " levels")
-                : Optional.empty();
+        return reason.startsWith("found character '\\t")
+                ? "a tab is not allowed here; use spaces"
+                : reason;
     }
 
     private static Optional<SyntaxProblem> unprintable(String text, int codePoint) {
         String before = text.substring(0, Math.max(0, text.indexOf(codePoint)));
-        int line = (int) before.chars().filter(c -> c == '\n').count() + 1;
-        return Optional.of(
-                new SyntaxProblem(
-                        "YAML",
-                        line,
-                        before.length() - before.lastIndexOf('\n'),
-                        "the character U+%04X is not allowed".formatted(codePoint)));
+        return problem(
+                (int) before.chars().filter(c -> c == '\n').count() + 1,
+                before.length() - before.lastIndexOf('\n'),
+                "the character U+%04X is not allowed".formatted(codePoint));
     }
 
-    private static Optional<SyntaxProblem> problem(Optional<Mark> at, String reason) {
-        return Optional.of(
-                new SyntaxProblem(
-                        "YAML",
-                        at.map(Mark::getLine).orElse(0) + 1,
-                        at.map(Mark::getColumn).orElse(0) + 1,
-                        reason.strip()));
+    private static Optional<SyntaxProblem> problem(int line, int column, String reason) {
+        return Optional.of(new SyntaxProblem("YAML", line, column, reason.strip()));
     }
 }

@@ -1,5 +1,8 @@
 package dev.pharos.testkit.distribution;
 
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,13 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.StreamSupport;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** A document in YAML or JSON, or a part of one. A missing part is an empty list. */
 record Document(Object value) {
     static List<Document> all(String text) {
-        Iterable<Object> all = new Load(LoadSettings.builder().build()).loadAllFromString(text);
+        LoaderOptions options = new LoaderOptions();
+        options.setAllowDuplicateKeys(false);
+        Iterable<Object> all = new Yaml(options).loadAll(text);
         return StreamSupport.stream(all.spliterator(), false)
                 .filter(Objects::nonNull)
                 .map(Document::new)

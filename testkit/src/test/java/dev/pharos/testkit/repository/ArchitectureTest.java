@@ -10,10 +10,12 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
-import java.util.List;
-import java.util.stream.Stream;
+
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The architecture of {@code core} and {@code server}: which package may use which, and where a
@@ -247,7 +249,7 @@ final class ArchitectureTest {
         checkLibrary("java.sql..", HEALTHCHECK, STORAGE);
         checkLibrary("com.zaxxer.hikari..", STORAGE);
         checkLibrary("org.mariadb..", STORAGE);
-        checkLibrary("org.snakeyaml..", API, TEXT);
+        checkLibrary("org.yaml.snakeyaml..", API, TEXT);
         checkLibrary("com.github.difflib..", CLI);
     }
 

@@ -2,24 +2,27 @@ package dev.pharos.server.api.transfer;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.DumperOptions.NonPrintableStyle;
+import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.ScalarEvent;
+import org.yaml.snakeyaml.parser.Parser;
+import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.reader.StreamReader;
+
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.snakeyaml.engine.v2.api.Dump;
-import org.snakeyaml.engine.v2.api.DumpSettings;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
-import org.snakeyaml.engine.v2.common.ScalarStyle;
-import org.snakeyaml.engine.v2.events.Event;
-import org.snakeyaml.engine.v2.events.ScalarEvent;
-import org.snakeyaml.engine.v2.exceptions.Mark;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /**
  * The file {@code .metadata.yml}: a list of flat maps below the key {@code metadata}. It is read
@@ -29,7 +32,6 @@ final class ArchiveMetadata {
     static final String FILE = ".metadata.yml";
 
     private static final String ROOT = "metadata";
-    private static final CoreSchema SCHEMA = new CoreSchema();
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
 
     /** Fits the longest value with all its escapes. The parser holds a line four times over. */
@@ -37,13 +39,14 @@ final class ArchiveMetadata {
 
     private static final int MEMBERS_MAX = 32;
 
-    private final Iterator<Event> events;
+    private final Parser events;
     private Event event;
 
     private ArchiveMetadata(String yaml) {
-        LoadSettings settings = LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
-        events = new Parse(settings).parseString(yaml).iterator();
-        event = events.next();
+        LoaderOptions options = new LoaderOptions();
+        options.setCodePointLimit(Integer.MAX_VALUE);
+        events = new ParserImpl(new StreamReader(yaml), options);
+        event = events.getEvent();
     }
 
     /** Returns the first line of a file with so many items. */
@@ -68,14 +71,11 @@ final class ArchiveMetadata {
         boolean needsEscapes =
                 value.chars()
                         .anyMatch(c -> Character.isISOControl(c) || c == 0x2028 || c == 0x2029);
-        DumpSettings settings =
-                DumpSettings.builder()
-                        .setDefaultScalarStyle(
-                                needsEscapes ? ScalarStyle.DOUBLE_QUOTED : ScalarStyle.PLAIN)
-                        .setSchema(SCHEMA)
-                        .setSplitLines(false)
-                        .build();
-        return new Dump(settings).dumpToString(value);
+        DumperOptions options = new DumperOptions();
+        options.setDefaultScalarStyle(needsEscapes ? ScalarStyle.DOUBLE_QUOTED : ScalarStyle.PLAIN);
+        options.setNonPrintableStyle(NonPrintableStyle.ESCAPE);
+        options.setSplitLines(false);
+        return new Yaml(options).dump(value);
     }
 
     /**
@@ -89,9 +89,9 @@ final class ArchiveMetadata {
         }
         try {
             return new ArchiveMetadata(yaml).items();
-        } catch (MarkedYamlEngineException e) {
+        } catch (MarkedYAMLException e) {
             throw invalid("YAML; " + e.getProblem() + place(e.getProblemMark()));
-        } catch (YamlEngineException | NumberFormatException e) {
+        } catch (YAMLException | NumberFormatException e) {
             throw invalid("YAML; " + e.getMessage());
         }
     }
@@ -182,15 +182,15 @@ final class ArchiveMetadata {
     }
 
     private void advance() {
-        event = events.next();
+        event = events.getEvent();
     }
 
     private FaultException unexpected(String expected) {
         return invalid(expected + place(event.getStartMark()));
     }
 
-    private static String place(Optional<Mark> mark) {
-        return mark.map(at -> " in line " + (at.getLine() + 1)).orElse("");
+    private static String place(Mark mark) {
+        return " in line " + (mark.getLine() + 1);
     }
 
     private static FaultException invalid(String expected) {

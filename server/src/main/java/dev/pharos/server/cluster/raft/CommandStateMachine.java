@@ -13,6 +13,7 @@ import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.NodeId;
@@ -22,6 +23,9 @@ import dev.pharos.server.cluster.codec.StringPool;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.storage.DurableSnapshotWriter;
 import dev.pharos.server.spi.CommitHandler;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -29,15 +33,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * State machine of the Raft library: decodes committed entries and hands their commands over in
  * order. Every node applies a command only when it comes out of the log, the node that proposed it
  * too.
  *
- * <p>Thread: the library's apply thread. No exception may reach the library, as it would only
- * stall; the log is notified instead and stops the node.
+ * <p>Thread: the library's apply thread. Exceptions are passed to the log, which stops the node.
+ * The library would only halt the state machine, and the node would go on serving old data.
  */
 final class CommandStateMachine extends StateMachineAdapter {
     /**

@@ -3,14 +3,16 @@ package dev.pharos.server.cluster.raft;
 import com.alipay.sofa.jraft.rpc.Connection;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.google.protobuf.Message;
+
 import dev.pharos.core.model.NodeId;
+
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Receives the library's answer to a message from a peer. The library takes its vote for written
- * even when it is not, so the answer is held back until the vote is durable: a member that cannot
- * write it stays silent.
+ * Receives the library's answer to a message from a peer. The answer is sent only when the term and
+ * the vote are durable, because the library ignores a failed write of a new term. A member that
+ * cannot write them stays silent.
  */
 record RaftReplyContext(NodeId from, CompletableFuture<byte[]> answer, VoteStorage votes)
         implements RpcContext {

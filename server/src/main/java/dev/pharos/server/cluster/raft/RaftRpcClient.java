@@ -1,7 +1,6 @@
 package dev.pharos.server.cluster.raft;
 
 import com.alipay.sofa.jraft.ReplicatorGroup;
-import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.InvokeTimeoutException;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.option.NodeOptions;
@@ -12,9 +11,11 @@ import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
-import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -23,15 +24,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Client over which the Raft library sends its messages. The host of an endpoint is the peer's node
  * id.
  *
- * <p>It enforces a rule about votes: the library asks for votes before it has made its own durable,
- * so a node that is killed in between could vote twice in one term. Here a request for votes leaves
- * only when the candidate's own vote is on the disk, and so does any other message.
+ * <p>No message leaves while the term of this member is not on the disk. The library ignores a
+ * failed write of a new term when it steps down.
  */
 final class RaftRpcClient implements RpcClient {
     private @Nullable MemberOptions options;
@@ -100,7 +99,7 @@ final class RaftRpcClient implements RpcClient {
             return ping(endpoint);
         }
         try {
-            persistVote(request);
+            options().votes().flush();
             Duration timeout = Duration.ofMillis(timeoutMillis);
             return options()
                     .transport()
@@ -134,7 +133,7 @@ final class RaftRpcClient implements RpcClient {
             long timeoutMillis)
             throws RemotingException {
         try {
-            persistVote(request);
+            options().votes().flush();
             Duration timeout = Duration.ofMillis(timeoutMillis);
             CompletionStage<Message> sent =
                     options().transport().send(endpoint.getIp(), (Message) request, timeout);
@@ -144,16 +143,6 @@ final class RaftRpcClient implements RpcClient {
             var _ = sent.whenComplete((answer, failure) -> complete(callback, answer, failure));
         } catch (IOException e) {
             throw new RemotingException(e);
-        }
-    }
-
-    /** Makes the vote durable from which the request follows; only then may it leave. */
-    private void persistVote(Object request) throws IOException {
-        if (request instanceof RequestVoteRequest vote && !vote.getPreVote()) {
-            PeerId self = PeerId.parsePeer(vote.getServerId());
-            options().votes().persist(vote.getTerm(), self);
-        } else {
-            options().votes().flush();
         }
     }
 

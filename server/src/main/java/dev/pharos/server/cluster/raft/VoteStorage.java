@@ -5,27 +5,31 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.RaftMetaStorageOptions;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
+
 import dev.pharos.server.cluster.raft.storage.Disk;
 import dev.pharos.server.cluster.raft.storage.DiskSpaceListener;
 import dev.pharos.server.cluster.raft.storage.LogException;
 import dev.pharos.server.metrics.WriteTimer;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Term of this member, and its vote in that term. File format: 8 bytes of name and version, the
  * term, the vote as length and text, CRC32C of all before.
  *
- * <p>Fails: the library does not check whether a write succeeded. So {@link #flush} must be called
- * before anything leaves this node; it throws until the newest vote is durable. A full disk has no
- * other effect; after any other failure every call throws, and the owner is notified.
+ * <p>Fails: the library ignores a failed write when it steps down to a new term. So {@link #flush}
+ * must be called before anything leaves this node; it throws until the newest term and vote are
+ * durable. A full disk has no other effect. After any other failure every call throws, and the
+ * owner is notified.
  */
 public final class VoteStorage implements RaftMetaStorage {
     static final String FILE = "votes";
@@ -195,7 +199,7 @@ public final class VoteStorage implements RaftMetaStorage {
             persist(newTerm, vote);
             return true;
         } catch (LogException.Full _) {
-            return false; // the library ignores this, and could not handle an exception
+            return false; // the library then neither asks for votes nor grants one
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

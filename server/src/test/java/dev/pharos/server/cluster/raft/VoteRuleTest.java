@@ -14,6 +14,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.google.protobuf.Message;
+
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.bootstrap.SystemRuntime;
 import dev.pharos.server.cluster.raft.storage.Disk;
@@ -23,6 +24,10 @@ import dev.pharos.server.cluster.raft.storage.LogException;
 import dev.pharos.server.cluster.raft.storage.SimDisk;
 import dev.pharos.server.metrics.Histogram;
 import dev.pharos.server.metrics.WriteTimer;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,12 +37,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * No member votes twice in one term, also when it is killed right after its request for votes has
- * left: the library by itself sends first and writes then.
+ * left.
  */
 final class VoteRuleTest {
     private static final List<String> MEMBERS = List.of("vote-a", "vote-b", "vote-c");
@@ -104,7 +107,7 @@ final class VoteRuleTest {
                 .hasMessageContaining("Remedy: ");
     }
 
-    /** The library takes its vote for written, and would announce it the second time. */
+    /** The library ignores that the new term could not be written, and would announce it. */
     @Test
     void announcesNoVoteThatIsNotOnTheDisk() throws Exception {
         SimDisk small = new SimDisk(1);

@@ -1,0 +1,81 @@
+package dev.pharos.server.text;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+
+import dev.pharos.core.config.SyntaxProblem;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Checks JSON with the parser of Spring Cloud Alibaba, which is Jackson with comments allowed.
+ *
+ * <p>The check differs from its loader of properties in two ways. It accepts an array, because the
+ * rules of Sentinel are arrays. It refuses text after the value, which the loader drops silently.
+ */
+final class JsonCheck {
+
+    private JsonCheck() {}
+
+    static Optional<SyntaxProblem> check(String text) {
+        JsonFactory factory =
+                JsonFactory.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS).build();
+        try (JsonParser parser = factory.createParser(text)) {
+            try {
+                return check(parser);
+            } catch (JsonProcessingException broken) {
+                // Removes the parser's hints about its own features.
+                String reason =
+                        broken.getOriginalMessage()
+                                .replaceAll(
+                                        "(?s) \\((for|start marker|not recog).*|: enable .*", "");
+                return problem(location(broken, parser), reason);
+            }
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    private static Optional<SyntaxProblem> check(JsonParser parser) throws IOException {
+        JsonToken first = parser.nextToken();
+        if (first == null || !first.isStructStart()) {
+            return problem(parser.currentLocation(), "expected an object or an array");
+        }
+        JsonLocation start = parser.currentTokenLocation();
+        boolean hasValue = false;
+        while (!parser.getParsingContext().inRoot()) {
+            hasValue |= parser.nextToken().isScalarValue();
+        }
+        Optional<JsonLocation> rest = rest(parser);
+        if (rest.isPresent()) {
+            return problem(rest.get(), "more text follows the value");
+        }
+        return hasValue || first == JsonToken.START_ARRAY
+                ? Optional.empty()
+                : problem(start, "Spring Cloud Alibaba cannot load an object without any value");
+    }
+
+    /** Returns the place of anything but blanks and comments after the value. */
+    private static Optional<JsonLocation> rest(JsonParser parser) throws IOException {
+        try {
+            return Optional.ofNullable(parser.nextToken()).map(_ -> parser.currentTokenLocation());
+        } catch (JsonProcessingException broken) {
+            return Optional.of(location(broken, parser));
+        }
+    }
+
+    private static JsonLocation location(JsonProcessingException broken, JsonParser parser) {
+        return Objects.requireNonNullElse(broken.getLocation(), parser.currentLocation());
+    }
+
+    private static Optional<SyntaxProblem> problem(JsonLocation at, String reason) {
+        return Optional.of(new SyntaxProblem("JSON", at.getLineNr(), at.getColumnNr(), reason));
+    }
+}

@@ -1,0 +1,90 @@
+package dev.pharos.server.text;
+
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.composer.Composer;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.parser.Parser;
+import org.yaml.snakeyaml.resolver.Resolver;
+
+import java.util.regex.Pattern;
+
+/**
+ * Loads YAML as Spring Boot does, and drops the values. It creates only standard types, such as
+ * maps, lists and numbers. Source: Spring Boot 4.0.
+ */
+final class SpringYamlLoader extends SafeConstructor {
+
+    /** Leaves dates as text, as Spring does. */
+    private static final class WithoutDates extends Resolver {
+        @Override
+        public void addImplicitResolver(Tag tag, Pattern pattern, String first, int limit) {
+            if (!tag.equals(Tag.TIMESTAMP)) {
+                super.addImplicitResolver(tag, pattern, first, limit);
+            }
+        }
+    }
+
+    SpringYamlLoader(LoaderOptions options) {
+        super(options);
+        setAllowDuplicateKeys(false);
+    }
+
+    /** Returns the limits of Spring Boot. */
+    static LoaderOptions options() {
+        LoaderOptions options = new LoaderOptions();
+        options.setCodePointLimit(Integer.MAX_VALUE);
+        options.setMaxAliasesForCollections(Integer.MAX_VALUE);
+        return options;
+    }
+
+    /**
+     * Loads all documents. {@link YamlSize} must have accepted the text, because aliases are
+     * followed here. Fails: {@code YAMLException}.
+     */
+    void load(Parser parser) {
+        Composer composer = new Composer(parser, new WithoutDates(), getLoadingConfig());
+        while (composer.checkNode()) {
+            Node document = composer.getNode();
+            constructDocument(document);
+            checkKeys(document, false);
+        }
+    }
+
+    /** Adds the place to errors that SnakeYAML reports without one, such as a wrong number. */
+    @Override
+    protected Object constructObject(Node node) {
+        try {
+            return super.constructObject(node);
+        } catch (MarkedYAMLException placed) {
+            throw placed;
+        } catch (RuntimeException _) {
+            String type = node.getTag().getValue().replace(Tag.PREFIX, "");
+            throw new YamlProblem(
+                    node.getStartMark(), "the value is not a valid " + type + "; quote it");
+        }
+    }
+
+    /** Refuses keys inside a list that are not text, because Spring fails on them. */
+    private static void checkKeys(Node node, boolean isInList) {
+        if (node instanceof SequenceNode list && list.getTag().equals(Tag.SEQ)) {
+            list.getValue().forEach(item -> checkKeys(item, true));
+        } else if (node instanceof MappingNode map && map.getTag().equals(Tag.MAP)) {
+            for (NodeTuple entry : map.getValue()) {
+                Node key = entry.getKeyNode();
+                if (isInList && !key.getTag().equals(Tag.STR)) {
+                    throw new YamlProblem(
+                            key.getStartMark(),
+                            "YAML 1.1 does not read this key as text, so Spring cannot load it;"
+                                    + " quote the key");
+                }
+                checkKeys(entry.getValueNode(), isInList);
+            }
+        }
+    }
+}
