@@ -61,7 +61,8 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                     TAG,
                     (addresses, tag) -> addresses.or(() -> tag.map(GrayRelease.TagRule::new)));
 
-    private static final Param<Optional<String>> APP_NAME = text("appName").optional();
+    private static final Param<Optional<String>> APP_NAME =
+            raw("appName").as(String::strip).optional().in(CONFIG_V1, raw("appName").optional());
     private static final Param<Optional<List<String>>> TAGS =
             Field.list("configTags")
                     .as(CommaList::parse)
