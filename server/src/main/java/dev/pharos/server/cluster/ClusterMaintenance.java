@@ -172,6 +172,23 @@ public final class ClusterMaintenance implements Maintenance {
                         .formatted(others, voters.size()));
     }
 
+    @Override
+    public boolean holdsMajority() {
+        ClusterObservation observation = membership.currentStatus().observation();
+        List<NodeId> voters = observation.own().voters();
+        List<NodeTrouble> running =
+                voters.stream()
+                        .flatMap(voter -> observation.findNode(voter).stream())
+                        .flatMap(seed -> seed.report().stream())
+                        .map(NodeReport::trouble)
+                        .filter(other -> other.kind() != NodeTrouble.Kind.LOG)
+                        .toList();
+        return voters.contains(observation.self().id())
+                && observation.own().trouble().kind() != NodeTrouble.Kind.LOG
+                && running.size() == voters.size() / 2
+                && running.contains(NodeTrouble.NONE); // otherwise the whole cluster is stopping
+    }
+
     private static FaultException refused(String cause, String remedy) {
         return new FaultException(new Fault.Unavailable(cause, remedy));
     }

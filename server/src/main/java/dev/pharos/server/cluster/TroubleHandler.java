@@ -76,6 +76,11 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     }
 
     @Override
+    public Optional<Fault> outageReason() {
+        return unreadyReason().filter(reason -> !drain.equals(Optional.of(reason)));
+    }
+
+    @Override
     public Optional<Fault> removedReason() {
         return membership.removedReason();
     }

@@ -40,4 +40,11 @@ public interface Maintenance {
 
     /** Returns why a stop of this node would end durable writes now; empty if it would not. */
     Optional<String> majorityWarning();
+
+    /**
+     * Returns whether the majority needs this node until a member that is down comes back. Members
+     * that are only drained count as running, so nodes that stop together never wait for each
+     * other.
+     */
+    boolean holdsMajority();
 }

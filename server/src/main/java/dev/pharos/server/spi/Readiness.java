@@ -11,6 +11,11 @@ public interface Readiness {
     /** Returns why clients should use another node: this one is sick, drained or removed. */
     Optional<Fault> unreadyReason();
 
+    /** Returns why this node is not ready, unless the only reason is a drain. */
+    default Optional<Fault> outageReason() {
+        return unreadyReason();
+    }
+
     /** Returns why this node serves no client at all, if it was removed from its cluster. */
     default Optional<Fault> removedReason() {
         return Optional.empty();

@@ -142,6 +142,24 @@ final class TroubleHandlerTest {
         assertThat(maintenance.majorityWarning().orElseThrow()).contains("1 of 3 members");
     }
 
+    @Test
+    void holdsTheMajorityOnlyForAMemberThatCannotVote() {
+        SickNode own = nodes.getLast();
+        var maintenance =
+                ClusterMaintenance.open(cluster.runtime(), own.node.membership(), own.handler, own);
+        await().ignoreExceptions().untilAsserted(nodes.get(1).handler::drain);
+        own.awaitTrouble(nodes.get(1), NodeTrouble.Kind.DRAIN);
+        await().until(() -> !nodes.get(1).isReady());
+        assertThat(nodes.get(1).handler.outageReason()).as("of a drained node").isEmpty();
+        await().until(() -> !maintenance.holdsMajority());
+
+        nodes.get(1).disk = DISK_FULL;
+        await().until(maintenance::holdsMajority);
+
+        nodes.getFirst().refusal = DATABASE_DOWN; // no node is left that would serve clients
+        await().until(() -> !maintenance.holdsMajority());
+    }
+
     private static Optional<Fault> fault(String cause) {
         return Optional.of(new Fault.Unavailable(cause, "repair it"));
     }

@@ -107,6 +107,7 @@ public record MaintenanceEndpoints(
                         json.flag("drained", progress.isDone() && !leads)
                                 .flag("leads", leads)
                                 .number("clients", progress.clients())
+                                .flag("holdsMajority", cluster().holdsMajority())
                                 .text("warning", warning));
     }
 
