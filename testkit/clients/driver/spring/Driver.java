@@ -3,7 +3,6 @@ package dev.pharos.client.driver;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.alibaba.cloud.nacos.parser.NacosDataParserHandler;
-
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.file.Files;

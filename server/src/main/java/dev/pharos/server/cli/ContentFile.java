@@ -4,9 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.server.text.TextEncoding;
-
-import picocli.CommandLine.Option;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -16,6 +13,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
+import picocli.CommandLine.Option;
 
 /**
  * Reads the content of a configuration from a file or standard input, and converts its encoding.

@@ -1,7 +1,6 @@
 package dev.pharos.server.spi;
 
 import dev.pharos.server.spi.Findings.Finding;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -659,8 +658,8 @@ public enum FindingKind {
             "请更正 nacos.naming.dns.namespace（应填写命名空间 ID），或创建该命名空间"),
     NAMESPACE_NAME_USED(
             "namespace-name-used",
-            "clients use \"{place}\" as their namespace, but that is the name of a namespace and not"
-                    + " its id, so they do not get its configurations and services: {clients}",
+            "clients use \"{place}\" as their namespace, but that is the name of a namespace and"
+                + " not its id, so they do not get its configurations and services: {clients}",
             "客户端把“{place}”用作命名空间，但它是命名空间的名称而不是 ID，因此获取不到该命名空间的配置和服务：{clients}",
             "set the namespace of these clients to the id {id}, and restart them",
             "请将这些客户端的命名空间改为 ID {id}，然后重启它们"),

@@ -6,9 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
-
 import dev.pharos.core.config.SyntaxProblem;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;

@@ -3,21 +3,18 @@ package dev.pharos.server.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.config.SyntaxProblem;
-
-import org.xml.sax.SAXException;
-import org.xml.sax.SAXParseException;
-import org.xml.sax.helpers.DefaultHandler;
-
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UnsupportedEncodingException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-
 import javax.xml.XMLConstants;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.parsers.SAXParserFactory;
+import org.xml.sax.SAXException;
+import org.xml.sax.SAXParseException;
+import org.xml.sax.helpers.DefaultHandler;
 
 /**
  * Predicts whether Spring Boot and Spring Cloud Alibaba can load a text as YAML, JSON, XML or

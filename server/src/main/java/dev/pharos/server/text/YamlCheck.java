@@ -1,7 +1,7 @@
 package dev.pharos.server.text;
 
 import dev.pharos.core.config.SyntaxProblem;
-
+import java.util.Optional;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.constructor.DuplicateKeyException;
 import org.yaml.snakeyaml.error.Mark;
@@ -11,8 +11,6 @@ import org.yaml.snakeyaml.parser.Parser;
 import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
-
-import java.util.Optional;
 
 /**
  * Checks YAML with SnakeYAML, the loader of Spring Boot. A first pass parses the text and measures

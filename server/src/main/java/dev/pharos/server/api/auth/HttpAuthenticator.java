@@ -17,7 +17,6 @@ import dev.pharos.server.service.account.AccessWriter;
 import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.text.TextEncoding;
-
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Optional;

@@ -7,7 +7,6 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.api.json.ConfigJson;
 import dev.pharos.server.api.json.JsonWriter;
-
 import org.jspecify.annotations.Nullable;
 
 /** JSON of configurations in API v3. Source: golden 52-admin-config-v3. */

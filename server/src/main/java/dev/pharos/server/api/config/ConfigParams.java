@@ -14,7 +14,6 @@ import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.service.config.ConfigSearch;
-
 import java.util.List;
 import java.util.Optional;
 

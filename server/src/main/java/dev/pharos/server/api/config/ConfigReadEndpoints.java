@@ -31,13 +31,11 @@ import dev.pharos.server.api.response.ResultsV1;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.service.config.ConfigSearch;
 import dev.pharos.server.service.config.ConfigService;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Finds configurations, and shows them to operators with their metadata. */
 public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) implements Endpoints {

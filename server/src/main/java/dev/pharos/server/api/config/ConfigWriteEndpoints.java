@@ -25,12 +25,10 @@ import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.PublishRequest;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** Publishes and removes configurations. */
 public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {

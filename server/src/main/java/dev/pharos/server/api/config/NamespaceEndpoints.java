@@ -4,7 +4,6 @@ import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
-
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.pharos.core.config.NamespaceDefinition;
@@ -24,7 +23,6 @@ import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.response.ResultCode;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.config.NamespaceService;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

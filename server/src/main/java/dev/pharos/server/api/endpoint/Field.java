@@ -8,9 +8,6 @@ import dev.pharos.server.api.endpoint.FieldSpec.Place;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -22,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builder of a {@link Param} that has a name in the request: {@code text("port").integer().or(0)}.

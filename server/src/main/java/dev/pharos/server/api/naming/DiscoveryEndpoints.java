@@ -9,7 +9,6 @@ import static dev.pharos.server.api.naming.NamingParams.DOM;
 import static dev.pharos.server.api.naming.NamingParams.HEALTHY_ONLY;
 import static dev.pharos.server.api.naming.NamingParams.LISTED_SERVICE_V1;
 import static dev.pharos.server.api.naming.NamingParams.SERVICE;
-
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.pharos.core.model.ServiceName;
@@ -30,7 +29,6 @@ import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.NamingSettingsService;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.ServiceList;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

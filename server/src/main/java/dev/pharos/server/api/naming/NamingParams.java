@@ -18,7 +18,6 @@ import dev.pharos.server.api.json.GroupedNames;
 import dev.pharos.server.api.json.MetadataParser;
 import dev.pharos.server.api.json.NameExpression;
 import dev.pharos.server.spi.AddressFilter;
-
 import java.util.Collections;
 import java.util.NavigableMap;
 import java.util.Optional;

@@ -5,7 +5,6 @@ import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Api.CONFIG_V1;
 import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static dev.pharos.server.api.endpoint.Field.text;
-
 import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import dev.pharos.core.model.Namespace;
@@ -25,7 +24,6 @@ import dev.pharos.server.service.config.ConfigImportService.ImportPolicy;
 import dev.pharos.server.service.config.ConfigImportService.Progress;
 import dev.pharos.server.service.config.ConfigImportService.Target;
 import dev.pharos.server.service.config.ConfigSearch;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -13,7 +13,6 @@ import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
-
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.NodeId;
@@ -23,9 +22,6 @@ import dev.pharos.server.cluster.codec.StringPool;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.storage.DurableSnapshotWriter;
 import dev.pharos.server.spi.CommitHandler;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -33,6 +29,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * State machine of the Raft library: decodes committed entries and hands their commands over in

@@ -3,9 +3,7 @@ package dev.pharos.server.cluster.raft;
 import com.alipay.sofa.jraft.rpc.Connection;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.google.protobuf.Message;
-
 import dev.pharos.core.model.NodeId;
-
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 

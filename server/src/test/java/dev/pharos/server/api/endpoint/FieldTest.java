@@ -4,15 +4,12 @@ import static dev.pharos.server.api.endpoint.EndpointCalls.value;
 import static dev.pharos.server.api.endpoint.Field.exact;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pharos.core.model.FaultException;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 final class FieldTest {
     @Test

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.fuzz.Parser;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -27,7 +26,8 @@ public final class HttpParsers {
             Content-Type: application/zip\r
             \r
             PK\r
-            --X--""";
+            --X--\
+            """;
 
     private HttpParsers() {}
 
