@@ -17,6 +17,7 @@ import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.ListPreview;
 import dev.pharos.server.spi.Maintenance;
 import dev.pharos.server.spi.NodeAddress;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
