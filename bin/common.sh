@@ -267,6 +267,10 @@ check_java() {
     exit 1
 }
 
+# Keeps machine code out of the AOT cache. JDK 25 would store code for the CPU of the build machine,
+# and would crash with it on a CPU that has fewer features (JDK-8388703).
+ANY_CPU='-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching'
+
 # run_java LIB NAME FLAGS WORD...: replaces this process by a program from the jars in LIB. The AOT
 # cache beside them contains its loaded classes and their profiles, which speeds up the start; the
 # JVM ignores a cache that does not fit. The name of the cache contains a checksum of the jars,
@@ -292,8 +296,10 @@ run_java() {
     done
     if [ "${MAKE_ARCHIVE:-no}" = yes ]; then
         set -- "-XX:AOTCacheOutput=$archive" -cp "$classpath" "$@"
+        flags="$ANY_CPU $flags"
     elif [ -r "$archive" ] && takes_archive; then
         set -- "-XX:AOTCache=$archive" -cp "$classpath" "$@"
+        flags="$ANY_CPU $flags"
     else
         set -- -cp "$classpath" "$@"
     fi
@@ -307,7 +313,8 @@ run_java() {
 takes_archive() {
     # shellcheck disable=SC2086
     [ -z "${JVM_XMS:-}${JVM_XMX:-}${JVM_XMN:-}$(said_to_jvm | tr -d ' ')" ] ||
-        "$JAVA_HOME/bin/java" "-XX:AOTCache=$archive" -cp "$classpath" $flags -version >/dev/null 2>&1
+        "$JAVA_HOME/bin/java" "-XX:AOTCache=$archive" -cp "$classpath" $ANY_CPU $flags -version \
+            >/dev/null 2>&1
 }
 
 # With less inlining the optimizing compiler needs a fraction of its time, which it takes from clients
