@@ -19,6 +19,7 @@ import dev.pharos.server.spi.FindingWatch;
 import dev.pharos.server.spi.Findings.Finding;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.NamingStateMachine;
+
 import java.io.IOException;
 import java.util.List;
 
@@ -43,11 +44,12 @@ final class DnsListener {
         DnsSettings settings = zoneSettings(info.settings(), info.endpoints().host());
         ServiceIndex index = new ServiceIndex(settings, info.findings());
         naming.watchServices(index::set).toCompletableFuture().join();
+        // A drained node still has all data, and DNS clients cannot be moved, so it answers them.
         CatchUpStatus status =
                 CatchUpStatus.of(
                         () ->
                                 info.readiness()
-                                        .unreadyReason()
+                                        .outageReason()
                                         .or(() -> naming.catchUpStatus().staleReason()),
                         () -> naming.catchUpStatus().incompleteReason());
         Zone zone = new Zone(settings, index, naming::find, status);

@@ -3,11 +3,13 @@ package dev.pharos.server.api.dns;
 import dev.pharos.server.api.dns.Answer.Result;
 import dev.pharos.server.api.dns.Query.Edns;
 import dev.pharos.server.api.dns.Query.Question;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.dns.DnsOpCode;
 import io.netty.handler.codec.dns.DnsRecord;
 import io.netty.handler.codec.dns.DnsRecordType;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -43,33 +45,45 @@ record Responder(Zone zone, Consumer<String> meter) {
     /** Returns the response; empty if the message gets none. */
     Optional<ByteBuf> respond(ByteBuf message, boolean isUdp, ByteBufAllocator allocator) {
         Optional<Query> query = Query.read(message);
-        if (query.isEmpty()) {
+        Optional<Answer> known = query.flatMap(this::answer);
+        // A node that cannot answer stays silent over UDP, so that the client asks another node.
+        // nginx would take SERVFAIL as final.
+        if (query.isEmpty() || (known.isEmpty() && isUdp)) {
             meter.accept(DROPPED);
             return Optional.empty();
         }
-        Answer answer = answer(query.get());
+        Answer answer = known.orElseGet(() -> Answer.of(Result.SERVFAIL));
         meter.accept(answer.result().name());
         return Optional.of(write(query.get(), answer, isUdp, allocator.buffer(UDP_BYTES)));
     }
 
-    private Answer answer(Query query) {
+    private Optional<Answer> answer(Query query) {
+        Optional<Result> refusal = refusal(query);
+        if (refusal.isPresent()) {
+            return refusal.map(Answer::of);
+        }
+        Question question = query.question().orElseThrow();
+        return zone.answer(question.labels(), question.type());
+    }
+
+    private static Optional<Result> refusal(Query query) {
         if (!query.opCode().equals(DnsOpCode.QUERY)) {
-            return Answer.of(Result.NOTIMP);
+            return Optional.of(Result.NOTIMP);
         }
         if (query.isWellFormed() && query.edns().filter(it -> it.version() > 0).isPresent()) {
-            return Answer.of(Result.BADVERS);
+            return Optional.of(Result.BADVERS);
         }
         if (!query.isWellFormed() || query.question().isEmpty()) {
-            return Answer.of(Result.FORMERR);
+            return Optional.of(Result.FORMERR);
         }
         Question question = query.question().get();
         DnsRecordType type = question.type();
         if (type.equals(DnsRecordType.AXFR) || type.equals(DnsRecordType.IXFR)) {
-            return Answer.of(Result.NOTIMP);
+            return Optional.of(Result.NOTIMP);
         }
         return question.dnsClass() == DnsRecord.CLASS_IN
-                ? zone.answer(question.labels(), type)
-                : Answer.of(Result.REFUSED);
+                ? Optional.empty()
+                : Optional.of(Result.REFUSED);
     }
 
     private ByteBuf write(Query query, Answer answer, boolean isUdp, ByteBuf out) {

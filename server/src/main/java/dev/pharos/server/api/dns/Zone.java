@@ -12,7 +12,9 @@ import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.api.dns.Answer.Result;
 import dev.pharos.server.spi.CatchUpStatus;
 import dev.pharos.server.spi.EncodedValue;
+
 import io.netty.handler.codec.dns.DnsRecordType;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -62,19 +64,28 @@ public final class Zone {
         return soa;
     }
 
-    Answer answer(List<String> name, DnsRecordType type) {
+    /** Returns the answer; empty if the data of this node is too old or incomplete to give one. */
+    Optional<Answer> answer(List<String> name, DnsRecordType type) {
         int own = name.size() - suffix.size();
         if (own < 0 || !name.subList(own, name.size()).equals(suffix)) {
-            return Answer.of(Result.REFUSED);
+            return Optional.of(Answer.of(Result.REFUSED));
         }
         if (status.staleReason().isPresent()) {
-            return Answer.of(Result.SERVFAIL);
+            return Optional.empty();
         }
         // Read before the search, because the node may catch up in between.
         boolean mayLack = status.incompleteReason().isPresent();
         List<String> labels = name.subList(0, own);
-        Answer answer = labels.isEmpty() ? ofApex(type) : below(labels, type);
-        return mayLack && answer.result().isNegative() ? Answer.of(Result.SERVFAIL) : answer;
+        Answer answer = find(labels, type);
+        // A name with records is answered for all types, because clients ask for A and AAAA
+        // together, and nginx fails if either query does.
+        boolean isUnknown =
+                mayLack && answer.result().isNegative() && find(labels, ANY).result().isNegative();
+        return isUnknown ? Optional.empty() : Optional.of(answer);
+    }
+
+    private Answer find(List<String> labels, DnsRecordType type) {
+        return labels.isEmpty() ? ofApex(type) : below(labels, type);
     }
 
     private Answer ofApex(DnsRecordType type) {

@@ -6,6 +6,7 @@ import static dev.pharos.server.api.dns.Messages.code;
 import static dev.pharos.server.api.dns.Messages.hex;
 import static dev.pharos.server.api.dns.Messages.id;
 import static dev.pharos.server.api.dns.Messages.query;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +14,10 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.bootstrap.ReservedPorts;
 import dev.pharos.server.spi.CatchUpStatus;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -24,8 +29,6 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 
 /** The sockets, with invalid messages, limits, and a node that lags. */
 final class DnsServerTest {
@@ -49,10 +52,36 @@ final class DnsServerTest {
         start(1, PATIENT);
         assertThat(code(udp(query(1, "other.nacos")))).isEqualTo(3);
         incomplete = LAGS;
-        assertThat(code(udp(query(1, "other.nacos")))).isEqualTo(2);
         assertThat(answers(udp(query(1, "shop.nacos")))).isOne();
+        assertIsLeftToOtherNodes("other.nacos");
+    }
+
+    @Test
+    void aNodeThatLagsAnswersAllTypesOfAKnownName() throws IOException {
+        start(1, PATIENT);
+        incomplete = LAGS;
+        byte[] aaaa = query(1, "shop.nacos");
+        aaaa[aaaa.length - 3] = 28;
+
+        byte[] response = udp(aaaa);
+
+        assertThat(code(response)).isZero();
+        assertThat(answers(response)).isZero();
+    }
+
+    @Test
+    void aNodeThatCatchesUpAnswersNoName() throws IOException {
+        start(1, PATIENT);
         stale = LAGS;
-        assertThat(code(udp(query(1, "shop.nacos")))).isEqualTo(2);
+        assertIsLeftToOtherNodes("shop.nacos");
+    }
+
+    private void assertIsLeftToOtherNodes(String name) throws IOException {
+        assertThat(id(udp(query(1, name), query(2, "outside.the.zone")))).as("silent").isEqualTo(2);
+        try (Socket socket = connect()) {
+            send(socket, query(1, name));
+            assertThat(code(receive(socket))).as("SERVFAIL").isEqualTo(2);
+        }
     }
 
     @Test

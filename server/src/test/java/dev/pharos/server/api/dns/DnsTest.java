@@ -1,18 +1,29 @@
 package dev.pharos.server.api.dns;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.auth.RunningNode;
+import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.bootstrap.ReservedPorts;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,13 +35,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A whole node, as {@code dig} and nginx see it. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -195,11 +203,14 @@ final class DnsTest {
         assertThat(first).hasSize(3);
     }
 
+    /** nginx asks the node that is catching up first. */
     @Test
-    void nginxFindsItsUpstream(@TempDir Path folder) throws Exception {
+    void nginxFindsItsUpstreamWhileANodeCatchesUp(@TempDir Path folder) throws Exception {
         assumeInstalled("nginx");
         register("web", "127.0.0.1", "");
         int proxy = ReservedPorts.one();
+        var lagging =
+                new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), ReservedPorts.one());
         Files.writeString(
                 folder.resolve("nginx.conf"),
                 """
@@ -210,12 +221,12 @@ final class DnsTest {
                   uwsgi_temp_path t; scgi_temp_path t;
                   server {
                     listen 127.0.0.1:%d;
-                    resolver 127.0.0.1:%d valid=5s;
+                    resolver 127.0.0.1:%d 127.0.0.1:%d valid=5s;
                     location / { set $web web.nacos; proxy_pass http://$web:%d; }
                   }
                 }
                 """
-                        .formatted(proxy, port, node.assembly().httpPort()));
+                        .formatted(proxy, lagging.getPort(), port, node.assembly().httpPort()));
         Process nginx =
                 new ProcessBuilder(
                                 "nginx", "-p", folder + "/", "-c", "nginx.conf", "-e", "error.log")
@@ -223,10 +234,22 @@ final class DnsTest {
         URI list =
                 URI.create(
                         "http://127.0.0.1:" + proxy + "/nacos/v1/ns/instance/list?serviceName=web");
-        try {
-            await().atMost(Duration.ofMinutes(1))
-                    .ignoreExceptions()
-                    .until(() -> text(list.toURL().openStream()).contains("DEFAULT_GROUP@@web"));
+        Zone zone = DnsParsers.zone(1, () -> Optional.of(new Fault.Unavailable("lags", "")));
+        List<String> results = new CopyOnWriteArrayList<>();
+        try (EventLoops loops = new EventLoops(1);
+                DnsServer _ =
+                        DnsServer.start(
+                                loops,
+                                new DnsServer.Port(lagging, "port"),
+                                DnsServer.Limits.standard(),
+                                zone,
+                                results::add)) {
+            String answer =
+                    await().atMost(Duration.ofMinutes(1))
+                            .ignoreException(ConnectException.class)
+                            .until(() -> text(list.toURL().openStream()), _ -> true);
+            assertThat(answer).contains("DEFAULT_GROUP@@web");
+            assertThat(results).contains(Responder.DROPPED);
         } finally {
             nginx.destroyForcibly().waitFor();
         }
