@@ -58,8 +58,12 @@ service:
 
 # Longest time for which a node hands over its lead and its clients before it stops.
 drainSeconds: 45
-# Time for which a restarted node must be ready before an upgrade restarts the next.
+# Time for which a restarted node must be ready before an upgrade stops the next. Each pod that is
+# deleted also keeps running for this long.
 minReadySeconds: 30
+# Longest time for which a deleted pod keeps running because another pod is down, and the majority
+# needs it. After that it stops, and the cluster refuses durable writes until one of them is back.
+majorityWaitSeconds: 86400
 # HTTPS, if the HTTP port refuses connections without TLS.
 probeScheme: HTTP
 

@@ -9,8 +9,9 @@ metadata:
 spec:
   replicas: {{ .Values.replicas }}
   serviceName: {{ include "pharos.name" . }}-nodes
-  # A cluster is founded when all nodes have met, so none may wait for another to be ready. Upgrades
-  # still go one by one.
+  # A cluster is founded when all nodes have met, so none may wait for another to be ready. With this
+  # policy, Kubernetes may stop a pod for an upgrade while another one is down. The preStop hook
+  # protects the majority in that case.
   podManagementPolicy: Parallel
   minReadySeconds: {{ .Values.minReadySeconds }}
   selector:
@@ -30,8 +31,8 @@ spec:
       # The variables for services, such as NACOS_SERVER_PORT=tcp://..., would be taken for settings.
       enableServiceLinks: false
       automountServiceAccountToken: false
-      # The drain, and the ten seconds that a node may take to stop.
-      terminationGracePeriodSeconds: {{ add .Values.drainSeconds 15 }}
+      # The three steps of the preStop hook, and the ten seconds that a node may take to stop.
+      terminationGracePeriodSeconds: {{ add .Values.drainSeconds .Values.minReadySeconds .Values.majorityWaitSeconds 15 }}
       securityContext:
         runAsNonRoot: true
         fsGroupChangePolicy: OnRootMismatch
@@ -142,6 +143,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 1800
+            terminationGracePeriodSeconds: 15
           # Depends neither on other nodes nor on the database: a restart brings back neither.
           livenessProbe:
             httpGet:
@@ -151,6 +153,8 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+            # A node that hangs is restarted without the long wait of the preStop hook.
+            terminationGracePeriodSeconds: 15
           # Fails only while another node can take the clients.
           readinessProbe:
             httpGet:
@@ -163,14 +167,17 @@ spec:
           lifecycle:
             preStop:
               exec:
-                # drain exits with 1 while the others are no majority without this node, as when one
-                # has just restarted; then it is worth waiting. The last node gets 2, and stops at once.
+                # 1. Drain. It exits with 1 while a stop is not safe yet, and with 2 on the last node.
+                # 2. Keep voting for minReadySeconds, in case the pod that was upgraded before fails.
+                #    Older versions of Kubernetes ignore minReadySeconds with the policy Parallel.
+                # 3. Keep voting for as long as the majority needs this node.
                 command:
-                  - timeout
-                  - {{ .Values.drainSeconds | quote }}
                   - sh
                   - -c
-                  - while /home/nacos/bin/pharos drain; [ $? = 1 ]; do sleep 2; done
+                  - |
+                    timeout {{ .Values.drainSeconds | int }} sh -c 'while pharos drain; code=$?; [ $code = 1 ]; do sleep 2; done; exit $code'
+                    [ $? = 2 ] || sleep {{ .Values.minReadySeconds | int }}
+                    pharos drain --await-majority || true
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -2,13 +2,15 @@ package dev.pharos.server.cli;
 
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Command {@code drain}: prepares a node of a cluster for a stop. */
 @Command(
@@ -22,6 +24,8 @@ final class DrainCli implements Callable<Integer> {
     private static final String PATH = "/v3/admin/core/cluster/drain";
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofMillis(250);
+    private static final Duration MAJORITY_POLL = Duration.ofSeconds(1);
+    private static final String HOLDS_MAJORITY = "holdsMajority";
 
     @Mixin private TargetNode target = new TargetNode();
     @Mixin private OutputFormat format = new OutputFormat();
@@ -29,12 +33,23 @@ final class DrainCli implements Callable<Integer> {
     @Option(names = "--undo", description = "Make the node ready again, as a restart does too.")
     private boolean undo;
 
+    @Option(
+            names = "--await-majority",
+            description =
+                    "Wait only while a member is down and the majority needs this node, without a"
+                            + " time limit. For scripts that stop the node in any case.")
+    private boolean awaitsMajority;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         NodeClient node = target.node();
         if (undo) {
             node.object(node.delete(PATH, Map.of()));
             format.out().println(format.json() ? "{\"drained\":false}" : "no longer drained");
+            return 0;
+        }
+        if (awaitsMajority) {
+            awaitMajority(node);
             return 0;
         }
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
@@ -46,6 +61,20 @@ final class DrainCli implements Callable<Integer> {
         format.out().println(format.json() ? state.json() : describe(state));
         boolean isSafe = state.flag("drained", false) && state.text("warning", "").isEmpty();
         return isSafe ? 0 : CliMain.NEGATIVE;
+    }
+
+    private void awaitMajority(NodeClient node) throws IOException, InterruptedException {
+        JsonObject state = ClusterCli.post(node, PATH, Map.of());
+        if (state.flag(HOLDS_MAJORITY, false) && !format.json()) {
+            format.out()
+                    .println("waiting, because a member is down and the majority needs this node");
+            format.out().flush();
+        }
+        while (state.flag(HOLDS_MAJORITY, false)) {
+            Thread.sleep(MAJORITY_POLL);
+            state = ClusterCli.post(node, PATH, Map.of());
+        }
+        format.out().println(format.json() ? state.json() : "no member is left to wait for");
     }
 
     private static String describe(JsonObject state) {

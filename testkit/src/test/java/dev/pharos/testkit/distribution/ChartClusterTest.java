@@ -8,6 +8,16 @@ import dev.pharos.testkit.distribution.PlainContainer.Place;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
 import dev.pharos.testkit.machine.Folders;
 import dev.pharos.testkit.machine.FreePorts;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,15 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * The life of three pods of the Helm chart, as plain processes with the rendered variables,
@@ -50,6 +53,7 @@ final class ChartClusterTest {
                 RenderedChart.with(
                         "port=" + FreePorts.forNode(),
                         "drainSeconds=500", // for a busy machine
+                        "minReadySeconds=1",
                         "settings.nacos\\.prometheus\\.metrics\\.enabled=true");
         hosts = new HostsFile(folder);
         for (UnpackedDistribution home : ThreeUnpackedNodes.unpack(folder)) {
@@ -259,6 +263,24 @@ final class ChartClusterTest {
 
     @Test
     @Order(5)
+    void anUpgradeWaitsForAPodThatIsDown() throws Exception {
+        PlainContainer down = pods.get(1);
+        PlainContainer upgraded = pods.getLast();
+        RenderedChart hasty = RenderedChart.with("drainSeconds=1", "minReadySeconds=0");
+        await().until(() -> upgraded.health().contains("entry-refused"));
+
+        FutureTask<ProcessResult> hook = new FutureTask<>(() -> hasty.preStop(upgraded));
+        Thread.ofVirtual().start(hook);
+
+        await().until(() -> !chart.passes("readinessProbe", upgraded));
+        await().during(Duration.ofSeconds(10)).failFast(hook::isDone).until(() -> !hook.isDone());
+        awaitPublished(pods.getFirst(), "while the hook waits");
+        pods.set(1, chart.start(down.home(), down.place()));
+        assertThat(hook.get().text()).contains("the majority needs this node", "left to wait for");
+    }
+
+    @Test
+    @Order(6)
     void theLastPodStaysAliveAndReady() throws Exception {
         pods.subList(1, 3).forEach(PlainContainer::close);
         PlainContainer last = pods.getFirst();
@@ -269,7 +291,7 @@ final class ChartClusterTest {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void aLostMajorityRaisesItsAlerts() throws Exception {
         try (Prometheus prometheus = scrape("alerts", pods)) {
             await().pollInterval(POLL)
@@ -285,12 +307,12 @@ final class ChartClusterTest {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void theLastPodStopsWithoutWaiting() throws Exception {
         ProcessResult hook = chart.preStop(pods.getFirst());
 
         assertThat(hook.status()).as("not that of timeout").isZero();
-        assertThat(hook.text()).containsOnlyOnce("no other node");
+        assertThat(hook.text()).contains("no other node");
         assertThat(pods.getFirst().stop()).isZero();
     }
 

@@ -3,12 +3,14 @@ package dev.pharos.testkit.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
-import java.io.StringReader;
-import java.util.Map;
-import java.util.Properties;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.StringReader;
+import java.util.Map;
+import java.util.Properties;
 
 /** Checks the rendered resources of the Helm chart, which plain processes cannot show. */
 final class HelmChartTest {
@@ -49,6 +51,19 @@ final class HelmChartTest {
                 .containsAllEntriesOf(
                         chart.resource("PodDisruptionBudget", "pharos")
                                 .textMap("spec", "selector", "matchLabels"));
+    }
+
+    @Test
+    void waitsLongForTheMajorityButNotForANodeThatHangs() throws Exception {
+        RenderedChart chart = RenderedChart.with();
+        String grace = "terminationGracePeriodSeconds";
+
+        assertThat(chart.pod().text(grace)).isEqualTo(String.valueOf(45 + 30 + 86_400 + 15));
+        assertThat(chart.container().text("livenessProbe", grace)).isEqualTo("15");
+        assertThat(
+                        chart.resource("PodDisruptionBudget", "pharos")
+                                .text("spec", "unhealthyPodEvictionPolicy"))
+                .isEqualTo("AlwaysAllow");
     }
 
     @Test
