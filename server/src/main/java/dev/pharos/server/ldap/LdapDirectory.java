@@ -1,6 +1,8 @@
 package dev.pharos.server.ldap;
 
+import com.unboundid.ldap.sdk.BindResult;
 import com.unboundid.ldap.sdk.DN;
+import com.unboundid.ldap.sdk.DefaultNameResolver;
 import com.unboundid.ldap.sdk.Entry;
 import com.unboundid.ldap.sdk.Filter;
 import com.unboundid.ldap.sdk.LDAPConnection;
@@ -10,11 +12,17 @@ import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.SearchRequest;
 import com.unboundid.ldap.sdk.SearchResultEntry;
 import com.unboundid.ldap.sdk.SearchScope;
+import com.unboundid.ldap.sdk.SimpleBindRequest;
+import com.unboundid.ldap.sdk.controls.PasswordExpiredControl;
+import com.unboundid.ldap.sdk.experimental.DraftBeheraLDAPPasswordPolicy10RequestControl;
+import com.unboundid.ldap.sdk.experimental.DraftBeheraLDAPPasswordPolicy10ResponseControl;
 import dev.pharos.server.ldap.LdapSettings.Group;
 import dev.pharos.server.spi.Directory;
 import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +43,8 @@ public final class LdapDirectory implements Directory {
     private static final Logger LOG = LoggerFactory.getLogger(LdapDirectory.class);
     private static final String MEMBER_OF = "memberOf";
     private static final String UID = "uid";
+    private static final String SID = "objectSid";
+    private static final String PRIMARY_GROUP = "primaryGroupID";
 
     /** Servers close the connection at a huge one, which would look like an outage. */
     private static final int PASSWORD_MAX = 1024;
@@ -67,7 +77,8 @@ public final class LdapDirectory implements Directory {
     public LdapDirectory(LdapSettings settings, Findings findings) throws IOException {
         this.settings = settings;
         this.findings = findings;
-        this.servers = new LdapServers(settings.servers(), findings);
+        this.servers =
+                new LdapServers(settings.servers(), findings, DefaultNameResolver.getInstance());
     }
 
     @Override
@@ -127,7 +138,9 @@ public final class LdapDirectory implements Directory {
                         Filter.createEqualityFilter(attribute, name),
                         attribute,
                         UID,
-                        MEMBER_OF);
+                        MEMBER_OF,
+                        SID,
+                        PRIMARY_GROUP);
         search.setSizeLimit(1);
         try {
             List<SearchResultEntry> entries =
@@ -174,7 +187,15 @@ public final class LdapDirectory implements Directory {
     private static boolean binds(LDAPConnection connection, Entry user, String password)
             throws LDAPException {
         try {
-            connection.bind(user.getDN(), password);
+            var policy = new DraftBeheraLDAPPasswordPolicy10RequestControl();
+            BindResult result =
+                    connection.bind(new SimpleBindRequest(user.getDN(), password, policy));
+            if (mustChangePassword(result)) {
+                LOG.warn(
+                        "the LDAP password must be changed before it can be used: {}",
+                        user.getDN());
+                return false;
+            }
             return true;
         } catch (LDAPException e) {
             if (REFUSALS.contains(e.getResultCode())) {
@@ -182,6 +203,13 @@ public final class LdapDirectory implements Directory {
             }
             throw e;
         }
+    }
+
+    /** A bind with a reset password succeeds, but the server then allows only its change. */
+    private static boolean mustChangePassword(BindResult result) throws LDAPException {
+        var policy = DraftBeheraLDAPPasswordPolicy10ResponseControl.get(result);
+        return (policy != null && policy.getErrorType() != null)
+                || PasswordExpiredControl.get(result) != null;
     }
 
     private Set<String> roles(LDAPConnection connection, Entry user) throws LDAPException {
@@ -207,13 +235,16 @@ public final class LdapDirectory implements Directory {
         return false;
     }
 
-    /** Reads a membership of a groupOfNames, a groupOfUniqueNames or a posixGroup. */
+    /**
+     * Reads a membership of a groupOfNames, a groupOfUniqueNames, a posixGroup or a primary group.
+     */
     private boolean listsMember(LDAPConnection connection, Group group, Entry user)
             throws LDAPException {
         List<Filter> ways = new ArrayList<>();
         ways.add(Filter.createEqualityFilter("member", user.getDN()));
         ways.add(Filter.createEqualityFilter("uniqueMember", user.getDN()));
         values(user, UID).forEach(uid -> ways.add(Filter.createEqualityFilter("memberUid", uid)));
+        primaryGroupSid(user).ifPresent(sid -> ways.add(Filter.createEqualityFilter(SID, sid)));
         SearchRequest search =
                 new SearchRequest(
                         group.dn(),
@@ -232,6 +263,23 @@ public final class LdapDirectory implements Directory {
             findings.report(FindingKind.LDAP_GROUP_MISSING.at(group.dn(), group.role()));
             return false;
         }
+    }
+
+    /**
+     * Returns the SID of the user's primary group, which Active Directory lists neither in memberOf
+     * nor in member. It is the SID of the user, with the id of the group as its last four bytes.
+     */
+    private static Optional<byte[]> primaryGroupSid(Entry user) {
+        byte[] own = user.getAttributeValueBytes(SID);
+        Long group = user.getAttributeValueAsLong(PRIMARY_GROUP);
+        if (own == null || group == null || own.length < Integer.BYTES) {
+            return Optional.empty();
+        }
+        byte[] sid = own.clone();
+        ByteBuffer.wrap(sid)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putInt(sid.length - Integer.BYTES, group.intValue());
+        return Optional.of(sid);
     }
 
     private static List<String> values(Entry entry, String attribute) {

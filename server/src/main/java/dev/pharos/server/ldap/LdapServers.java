@@ -4,20 +4,29 @@ import com.unboundid.ldap.sdk.LDAPConnection;
 import com.unboundid.ldap.sdk.LDAPConnectionOptions;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.LDAPURL;
+import com.unboundid.ldap.sdk.NameResolver;
 import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.extensions.StartTLSExtendedRequest;
 import com.unboundid.util.ssl.HostNameSSLSocketVerifier;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.server.ldap.ServerOrder.Server;
 import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -34,6 +43,8 @@ final class LdapServers {
 
     private final LdapSettings.Servers settings;
     private final Findings findings;
+    private final NameResolver names;
+    private final ServerOrder order;
     private final List<LDAPURL> urls = new ArrayList<>();
     private final SSLSocketFactory tls;
 
@@ -42,7 +53,10 @@ final class LdapServers {
         T send(LDAPConnection connection) throws LDAPException;
     }
 
-    LdapServers(LdapSettings.Servers settings, Findings findings) throws IOException {
+    LdapServers(LdapSettings.Servers settings, Findings findings, NameResolver names)
+            throws IOException {
+        this.names = names;
+        this.order = new ServerOrder(findings);
         this.settings = settings;
         this.findings = findings;
         try {
@@ -80,34 +94,74 @@ final class LdapServers {
 
     /** Returns the result of the first server that answers. Fails: {@code Unavailable}, thrown. */
     <T> T ask(Requests<T> requests) {
-        String cause = "";
-        for (LDAPURL url : urls) {
-            String step = "connecting";
-            SocketFactory sockets =
-                    isLdaps(url)
-                            ? new LdapsSocketFactory(tls, timeoutMillis())
-                            : SocketFactory.getDefault();
-            try (LDAPConnection connection = new LDAPConnection(sockets, options())) {
-                connection.connect(host(url), url.getPort());
-                if (settings.usesStartTls() && !isLdaps(url)) {
-                    step = "StartTLS";
-                    startTls(connection);
+        Set<String> causes = new ConcurrentSkipListSet<>();
+        List<Server> left = new CopyOnWriteArrayList<>(order.sorted(resolve(causes)));
+        BiConsumer<Server, String> failed =
+                (server, cause) -> {
+                    left.remove(server);
+                    causes.add(cause);
+                    order.failed(server, cause);
+                };
+        while (!left.isEmpty()) {
+            var winner = StaggeredAttempts.connect(List.copyOf(left), one -> open(one, failed));
+            if (winner.isPresent()) {
+                // The user's password goes to one server at a time, so a typo is counted once.
+                try (LDAPConnection connection = winner.get().connection()) {
+                    T result = requests.send(connection);
+                    order.succeeded(winner.get().server());
+                    return result;
+                } catch (LDAPException e) {
+                    failed.accept(winner.get().server(), "looking up the user: " + describe(e));
                 }
-                step = "binding with nacos.core.auth.ldap.userDn";
-                bindForSearch(connection);
-                step = "looking up the user";
-                T result = requests.send(connection);
-                findings.withdraw(FindingKind.LDAP_UNAVAILABLE, url.toString());
-                return result;
-            } catch (LDAPException e) {
-                cause = step + ": " + describe(e);
-                findings.report(FindingKind.LDAP_UNAVAILABLE.at(url.toString(), cause));
             }
         }
         throw new FaultException(
                 new Fault.Unavailable(
-                        "the LDAP directory cannot be used (" + cause + ")",
+                        "the LDAP directory cannot be used (" + String.join("; ", causes) + ")",
                         "try again later, or use a local account"));
+    }
+
+    /** Returns a server for each address of each URL, and adds a cause for each unknown name. */
+    private List<Server> resolve(Set<String> causes) {
+        List<Server> servers = new ArrayList<>();
+        for (LDAPURL url : urls) {
+            try {
+                List<InetAddress> addresses = List.of(names.getAllByName(host(url)));
+                addresses.forEach(address -> servers.add(new Server(url, address, addresses)));
+            } catch (UnknownHostException _) {
+                String cause = "the name " + host(url) + " cannot be resolved";
+                causes.add(cause);
+                findings.report(FindingKind.LDAP_UNAVAILABLE.at(url.toString(), cause));
+            }
+        }
+        return servers;
+    }
+
+    /**
+     * Connects, and binds as the account that searches; empty after it has called {@code failed}.
+     */
+    private Optional<LDAPConnection> open(Server server, BiConsumer<Server, String> failed) {
+        LDAPURL url = server.url();
+        SocketFactory sockets =
+                isLdaps(url)
+                        ? new LdapsSocketFactory(tls, timeoutMillis())
+                        : SocketFactory.getDefault();
+        LDAPConnection connection = new LDAPConnection(sockets, options());
+        String step = "connecting";
+        try {
+            connection.connect(host(url), server.address(), url.getPort(), timeoutMillis());
+            if (settings.usesStartTls() && !isLdaps(url)) {
+                step = "StartTLS";
+                startTls(connection);
+            }
+            step = "binding with nacos.core.auth.ldap.userDn";
+            bindForSearch(connection);
+            return Optional.of(connection);
+        } catch (LDAPException e) {
+            connection.close();
+            failed.accept(server, step + ": " + describe(e));
+            return Optional.empty();
+        }
     }
 
     /** Gives a connection the rights of the account that searches. */

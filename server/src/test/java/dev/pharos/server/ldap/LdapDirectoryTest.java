@@ -2,7 +2,11 @@ package dev.pharos.server.ldap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import com.unboundid.ldap.sdk.LDAPConnection;
+import com.unboundid.ldap.sdk.LDAPURL;
+import com.unboundid.ldap.sdk.NameResolver;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.bootstrap.ReservedPorts;
@@ -16,13 +20,19 @@ import dev.pharos.server.spi.Findings.Finding;
 import dev.pharos.server.tls.NamedFile;
 import dev.pharos.server.tls.TrustFile;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -160,6 +170,36 @@ final class LdapDirectoryTest {
         assertThat(findings.now()).extracting(Finding::name).containsExactly("ldap-group-missing");
     }
 
+    @Test
+    void readsThePrimaryGroupOfActiveDirectory() throws Exception {
+        slapd.addPerson("Pat", "uid: pat", sid("51040000"), "primaryGroupID: 513");
+        String any = "objectClass: extensibleObject";
+        Group users = group("domain-users", "device", any, sid("01020000"));
+        Group guests = group("domain-guests", "device", any, sid("02020000"));
+
+        Person person = plain("uid", users, guests).authenticate("pat", "pw").orElseThrow();
+
+        assertThat(person.roles()).containsExactly("domain-users");
+    }
+
+    /** Returns the attribute for S-1-5-21-1-2-3-ID; the id is in hex digits, lowest byte first. */
+    private static String sid(String id) {
+        String domain = "010500000000000515000000010000000200000003000000";
+        return "objectSid:: "
+                + Base64.getEncoder().encodeToString(HexFormat.of().parseHex(domain + id));
+    }
+
+    @Test
+    void refusesAPasswordThatMustBeChanged() throws Exception {
+        String dn = slapd.addPerson("New", "uid: new");
+        assertThat(plain("uid").authenticate("new", "pw")).isPresent();
+
+        slapd.replace(dn, "pwdReset", "TRUE");
+
+        assertThat(plain("uid").authenticate("new", "pw")).isEmpty();
+        assertThat(findings.now()).isEmpty();
+    }
+
     private static Group group(String name, String kind, String... attributes) throws Exception {
         String dn = "cn=" + name + "," + Slapd.BASE;
         slapd.add(
@@ -198,7 +238,65 @@ final class LdapDirectoryTest {
         String closed = "ldap://127.0.0.1:" + ReservedPorts.one();
         Directory directory = directory(servers(PATIENT, Optional.empty(), closed, slapd.url()));
         assertThat(directory.authenticate("ann", "pw")).isPresent();
-        assertThat(findings.now()).extracting(Finding::place).containsExactly(closed);
+        await().untilAsserted(
+                        () ->
+                                assertThat(findings.now())
+                                        .extracting(Finding::place)
+                                        .containsExactly(closed));
+    }
+
+    /** The timeout of the servers is longer than that of the test. */
+    @Test
+    @Timeout(value = 4, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void doesNotWaitForAServerThatHangsWhileAnotherOneWorks() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 9, InetAddress.ofLiteral("127.0.0.1"))) {
+            String hanging = "ldap://127.0.0.1:" + silent.getLocalPort();
+            Servers servers =
+                    servers(Duration.ofMinutes(10), Optional.empty(), hanging, slapd.url());
+
+            assertThat(directory(servers).authenticate("ann", "pw")).isPresent();
+        }
+    }
+
+    @Test
+    void triesAServerThatHasFailedLast() throws Exception {
+        var order = new ServerOrder(findings);
+        InetAddress address = InetAddress.getLoopbackAddress();
+        var first = new ServerOrder.Server(new LDAPURL("ldap://one"), address, List.of(address));
+        var second = new ServerOrder.Server(new LDAPURL("ldap://two"), address, List.of(address));
+
+        order.failed(first, "timeout");
+        assertThat(order.sorted(List.of(first, second))).containsExactly(second, first);
+
+        order.succeeded(first);
+        assertThat(order.sorted(List.of(first, second))).containsExactly(first, second);
+        assertThat(findings.now()).isEmpty();
+    }
+
+    @Test
+    void triesAllAddressesOfAName() throws Exception {
+        NameResolver closedThenOpen =
+                new NameResolver() {
+                    @Override
+                    public InetAddress[] getAllByName(@Nullable String host) {
+                        return new InetAddress[] {
+                            InetAddress.ofLiteral("127.0.0.2"), InetAddress.ofLiteral("127.0.0.1")
+                        };
+                    }
+
+                    @Override
+                    public void toString(StringBuilder text) {
+                        text.append("a closed and an open address");
+                    }
+                };
+        Servers settings = servers(PATIENT, Optional.of(slapd), slapd.tlsUrl());
+
+        boolean isConnected =
+                new LdapServers(settings, findings, closedThenOpen)
+                        .ask(LDAPConnection::isConnected);
+
+        assertThat(isConnected).isTrue();
+        assertThat(findings.now()).isEmpty();
     }
 
     @Test

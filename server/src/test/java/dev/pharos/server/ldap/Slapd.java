@@ -25,8 +25,8 @@ final class Slapd implements AutoCloseable {
     static final String ADMIN_PASSWORD = "secret of the search";
 
     /**
-     * Accepts binds without a password, and has two attributes of Active Directory. Only the
-     * administrator reads entries.
+     * Accepts binds without a password, and has a password policy and some attributes of Active
+     * Directory. Only the administrator reads entries.
      */
     private static final String CONFIGURATION =
             """
@@ -37,8 +37,12 @@ final class Slapd implements AutoCloseable {
             attributetype ( 1.2.840.113556.1.2.102 NAME 'memberOf' SUP distinguishedName )
             attributetype ( 2.999.1 NAME 'exactName' EQUALITY caseExactMatch
               SYNTAX 1.3.6.1.4.1.1466.115.121.1.15 )
+            attributetype ( 1.2.840.113556.1.4.98 NAME 'primaryGroupID' SUP name )
+            attributetype ( 1.2.840.113556.1.4.146 NAME 'objectSid' EQUALITY octetStringMatch
+              SYNTAX 1.3.6.1.4.1.1466.115.121.1.40 )
             modulepath ROOT/usr/lib/ldap
             moduleload back_mdb
+            moduleload ppolicy
             allow bind_anon_dn
             TLSCertificateFile server.pem
             TLSCertificateKeyFile server-key.pem
@@ -49,6 +53,8 @@ final class Slapd implements AutoCloseable {
             rootdn "%s"
             rootpw "%s"
             access to * by anonymous auth
+            overlay ppolicy
+            ppolicy_default "cn=policy,dc=example,dc=org"
             """
                     .formatted(BASE, ADMIN, ADMIN_PASSWORD);
 
@@ -85,6 +91,12 @@ final class Slapd implements AutoCloseable {
         process = builder.start();
         await().atMost(Duration.ofMinutes(1)).until(this::isReady);
         add("dn: " + BASE, "objectClass: domain");
+        add(
+                "dn: cn=policy," + BASE,
+                "objectClass: device",
+                "objectClass: pwdPolicy",
+                "pwdAttribute: userPassword",
+                "pwdMustChange: TRUE");
     }
 
     /** Returns the folders of libraries beside an unpacked slapd, such as x86_64-linux-gnu. */

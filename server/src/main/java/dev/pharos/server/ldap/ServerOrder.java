@@ -1,0 +1,69 @@
+package dev.pharos.server.ldap;
+
+import com.unboundid.ldap.sdk.LDAPURL;
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.Findings;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Remembers which servers of a directory have failed, so that logins try the other servers first.
+ * Reports a URL as a finding when all its addresses have failed. Thread: any.
+ */
+final class ServerOrder {
+    /** After this time, a server that has failed gets its place in the order back. */
+    private static final Duration PENALTY = Duration.ofSeconds(30);
+
+    /**
+     * One address of a URL. The name of an Active Directory domain has an address for each of its
+     * controllers.
+     *
+     * @param addresses all addresses of the URL
+     */
+    record Server(LDAPURL url, InetAddress address, List<InetAddress> addresses) {
+        private Key key() {
+            return new Key(url, address);
+        }
+    }
+
+    private record Key(LDAPURL url, InetAddress address) {}
+
+    private final Findings findings;
+    private final Map<Key, Long> failedNanos = new HashMap<>();
+
+    ServerOrder(Findings findings) {
+        this.findings = findings;
+    }
+
+    /** Returns the servers in their order, but with those that have failed recently at the end. */
+    synchronized List<Server> sorted(List<Server> servers) {
+        failedNanos.keySet().retainAll(servers.stream().map(Server::key).toList());
+        long now = System.nanoTime();
+        List<Server> sorted = new ArrayList<>(servers);
+        sorted.sort(Comparator.comparing(server -> hasPenalty(server, now)));
+        return sorted;
+    }
+
+    private boolean hasPenalty(Server server, long nowNanos) {
+        Long failed = failedNanos.get(server.key());
+        return failed != null && nowNanos - failed < PENALTY.toNanos();
+    }
+
+    synchronized void failed(Server server, String cause) {
+        failedNanos.put(server.key(), System.nanoTime());
+        if (server.addresses().stream()
+                .allMatch(address -> failedNanos.containsKey(new Key(server.url(), address)))) {
+            findings.report(FindingKind.LDAP_UNAVAILABLE.at(server.url().toString(), cause));
+        }
+    }
+
+    synchronized void succeeded(Server server) {
+        failedNanos.remove(server.key());
+        findings.withdraw(FindingKind.LDAP_UNAVAILABLE, server.url().toString());
+    }
+}
