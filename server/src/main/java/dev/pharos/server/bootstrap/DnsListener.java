@@ -19,7 +19,6 @@ import dev.pharos.server.spi.FindingWatch;
 import dev.pharos.server.spi.Findings.Finding;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.NamingStateMachine;
-
 import java.io.IOException;
 import java.util.List;
 

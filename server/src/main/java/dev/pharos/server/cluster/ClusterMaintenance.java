@@ -14,7 +14,6 @@ import dev.pharos.server.spi.PeerLiveness;
 import dev.pharos.server.spi.RaftControl;
 import dev.pharos.server.spi.RaftRole;
 import dev.pharos.server.spi.StageFailures;
-
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

@@ -10,14 +10,12 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RaftControl;
 import dev.pharos.server.spi.RaftRole;
 import dev.pharos.server.spi.Readiness;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the trouble of this node from harming the cluster and its clients. It reports the trouble

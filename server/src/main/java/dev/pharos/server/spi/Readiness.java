@@ -1,7 +1,6 @@
 package dev.pharos.server.spi;
 
 import dev.pharos.core.model.Fault;
-
 import java.util.Optional;
 
 /** Tells whether clients should use this node. Thread: any; never blocks. */

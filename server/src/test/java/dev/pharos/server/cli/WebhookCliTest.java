@@ -228,6 +228,44 @@ final class WebhookCliTest {
     }
 
     @Test
+    void goesOnAfterAChatServiceHasRefusedAName() throws Exception {
+        try (Receiver receiver = new Receiver()) {
+            receiver.refuse("casino");
+            run("add", "strict", receiver.url("/a"), "--format", "dingtalk", "--events", "config");
+            publish("", "casino.example", Map.of());
+            await().atMost(PATIENCE).until(() -> !receiver.messages().isEmpty());
+
+            publish("", "harmless", Map.of());
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(
+                            () ->
+                                    assertThat(receiver.messages().getLast().body())
+                                            .contains("harmless")
+                                            .doesNotContain("casino"));
+            assertThat(receiver.messages().get(1).body())
+                    .contains("has refused a message", "Changes of configurations: 1");
+        } finally {
+            run("remove", "strict");
+        }
+    }
+
+    @Test
+    void waitsAsLongAsARateLimitAsks() throws Exception {
+        try (Receiver receiver = new Receiver()) {
+            receiver.answer(429, "");
+            run("add", "limited", receiver.url("/"), "--events", "config");
+            publish("", "limited", Map.of());
+
+            await().atMost(PATIENCE)
+                    .during(Duration.ofSeconds(5))
+                    .until(() -> receiver.messages().size() == 1);
+        } finally {
+            run("remove", "limited");
+        }
+    }
+
+    @Test
     void refusesWhatCannotWork() {
         assertThat(run("add", "x", "http://127.0.0.2:9/t0ken").text())
                 .contains("127.0.0.2 is outside pharos.webhooks.allowed-networks")

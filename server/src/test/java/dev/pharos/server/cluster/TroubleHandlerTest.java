@@ -8,11 +8,6 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.TestCluster.TestNode;
 import dev.pharos.server.spi.MemberHealth;
 import dev.pharos.server.spi.RaftControl;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +17,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Plants trouble among nodes with real connections; the first node leads. */
 final class TroubleHandlerTest {

@@ -3,13 +3,11 @@ package dev.pharos.server.api.dns;
 import dev.pharos.server.api.dns.Answer.Result;
 import dev.pharos.server.api.dns.Query.Edns;
 import dev.pharos.server.api.dns.Query.Question;
-
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.dns.DnsOpCode;
 import io.netty.handler.codec.dns.DnsRecord;
 import io.netty.handler.codec.dns.DnsRecordType;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -12,9 +12,7 @@ import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.api.dns.Answer.Result;
 import dev.pharos.server.spi.CatchUpStatus;
 import dev.pharos.server.spi.EncodedValue;
-
 import io.netty.handler.codec.dns.DnsRecordType;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -17,7 +17,6 @@ import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.ListPreview;
 import dev.pharos.server.spi.Maintenance;
 import dev.pharos.server.spi.NodeAddress;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -23,6 +23,15 @@ final class ChatText {
     /** Room for the lines that count what was left out. */
     private static final int RESERVED_BYTES = 250;
 
+    /** Begins every message, because DingTalk and Feishu can be set to require a keyword. */
+    private static final String KEYWORD = "Pharos";
+
+    private static final Phrase REFUSED =
+            new Phrase(
+                    "The chat service has refused a message about these events. If no details"
+                            + " follow, look them up in the console.",
+                    "聊天服务拒收了一条关于以下事件的消息。如果随后没有详情，请在控制台中查看。");
+
     private static final Pattern INVISIBLE =
             Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
 
@@ -49,8 +58,7 @@ final class ChatText {
                 }
             }
         }
-        // DingTalk and Feishu can be set to require a keyword; this is one that every message has.
-        List<String> lines = new ArrayList<>(List.of("Pharos"));
+        List<String> lines = new ArrayList<>(List.of(KEYWORD));
         left.forEach(
                 (kind, others) -> {
                     lines.addAll(shown.getOrDefault(kind, List.of()));
@@ -59,6 +67,28 @@ final class ChatText {
                     }
                 });
         return String.join("\n", lines);
+    }
+
+    /** Returns a text without any name, for a chat service that has refused the full text. */
+    String counts(List<WebhookEvent> events) {
+        List<String> lines = new ArrayList<>(List.of(KEYWORD, inLanguage(REFUSED)));
+        for (WebhookEvent.Kind kind : WebhookEvent.Kind.values()) {
+            long count = events.stream().filter(event -> event.kind() == kind).count();
+            if (count > 0) {
+                lines.add(inLanguage(counted(kind).with(count)));
+            }
+        }
+        return String.join("\n", lines);
+    }
+
+    private static Phrase counted(WebhookEvent.Kind kind) {
+        return switch (kind) {
+            case CONFIG -> new Phrase("Changes of configurations: {n}", "配置变更：{n}");
+            case REQUEST ->
+                    new Phrase("Change requests that wait for review: {n}", "等待审批的变更请求：{n}");
+            case SERVICE -> new Phrase("Services without a usable instance: {n}", "没有可用实例的服务：{n}");
+            case FINDING -> new Phrase("Findings: {n}", "发现的问题：{n}");
+        };
     }
 
     private static Phrase more(WebhookEvent.Kind kind) {

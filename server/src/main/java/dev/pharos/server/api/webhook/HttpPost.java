@@ -1,5 +1,6 @@
 package dev.pharos.server.api.webhook;
 
+import dev.pharos.server.service.webhook.WebhookUrl;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
 import java.io.BufferedInputStream;
@@ -31,22 +32,22 @@ import javax.net.ssl.SSLSocketFactory;
  */
 record HttpPost(NodeRuntime runtime, Predicate<InetAddress> isAllowed, Duration timeout) {
     ReceiverResponse send(WebhookMessage message) throws IOException {
-        URI url = URI.create(URI.create(message.url()).toASCIIString());
+        WebhookUrl url =
+                WebhookUrl.parse(message.url())
+                        .orElseThrow(() -> new IOException("the URL cannot be used"));
         long endMillis = runtime.steadyMillis() + timeout.toMillis();
-        List<InetAddress> resolved = resolve(url.getHost());
+        List<InetAddress> resolved = resolve(url.host());
         List<InetAddress> allowed = resolved.stream().filter(isAllowed).toList();
         if (allowed.isEmpty()) {
             throw new IOException(HttpWebhookSender.outside(resolved.getFirst()));
         }
-        boolean isEncrypted = "https".equalsIgnoreCase(url.getScheme());
-        int standardPort = isEncrypted ? 443 : 80;
-        int port = url.getPort() < 0 ? standardPort : url.getPort();
-        try (Socket socket = connect(allowed, port, endMillis)) {
+        try (Socket socket = connect(allowed, url.port(), endMillis)) {
             Duration left = Duration.ofMillis(Math.max(0, endMillis - runtime.steadyMillis()));
             NodeRuntime.Timer timer = runtime.after(left, runtime.tasks(), () -> abort(socket));
             try {
-                Socket stream = isEncrypted ? encrypted(socket, url.getHost(), port) : socket;
-                stream.getOutputStream().write(request(url, message));
+                Socket stream =
+                        url.isEncrypted() ? encrypted(socket, url.host(), url.port()) : socket;
+                stream.getOutputStream().write(request(url.uri(), message));
                 return ReceiverResponse.read(new BufferedInputStream(stream.getInputStream()));
             } catch (IOException e) {
                 throw runtime.steadyMillis() >= endMillis ? timedOut() : e;

@@ -7,11 +7,11 @@ import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.service.webhook.WebhookSender;
+import dev.pharos.server.service.webhook.WebhookUrl;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.NodeRuntime;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -26,27 +26,34 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
     private static final int TOKEN_MIN = 6;
 
     @Override
-    public Optional<String> send(Webhook webhook, List<WebhookEvent> events) {
-        Optional<String> failure;
-        try {
-            WebhookMessage message = WebhookMessage.of(webhook, events, runtime.millis());
-            failure =
-                    failure(
-                            webhook.format(),
-                            new HttpPost(runtime, this::isAllowed, timeout).send(message));
-        } catch (IOException | IllegalArgumentException e) {
-            failure =
-                    Optional.of(
-                            Objects.requireNonNullElse(
-                                    e.getMessage(), e.getClass().getSimpleName()));
-        }
-        return failure.map(reason -> withoutSecrets(reason, webhook));
+    public Optional<Failure> send(Webhook webhook, List<WebhookEvent> events) {
+        return post(webhook, WebhookMessage.of(webhook, events, runtime.millis()));
     }
 
     @Override
-    public Optional<String> refusal(URI url) {
+    public Optional<Failure> sendCounts(Webhook webhook, List<WebhookEvent> events) {
+        return post(webhook, WebhookMessage.ofCounts(webhook, events, runtime.millis()));
+    }
+
+    private Optional<Failure> post(Webhook webhook, WebhookMessage message) {
         try {
-            return Optional.of(InetAddress.ofLiteral(url.getHost()))
+            ReceiverResponse response =
+                    new HttpPost(runtime, this::isAllowed, timeout).send(message);
+            boolean mayBeContent = webhook.format() != Webhook.Format.JSON && response.isVerdict();
+            return failure(webhook.format(), response)
+                    .map(reason -> withoutSecrets(reason, webhook))
+                    .map(reason -> new Failure(reason, mayBeContent, response.retryAfter()));
+        } catch (IOException | IllegalArgumentException e) {
+            String reason =
+                    Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
+            return Optional.of(new Failure(withoutSecrets(reason, webhook), false, Duration.ZERO));
+        }
+    }
+
+    @Override
+    public Optional<String> refusal(WebhookUrl url) {
+        try {
+            return Optional.of(InetAddress.ofLiteral(url.host()))
                     .filter(address -> !isAllowed(address))
                     .map(HttpWebhookSender::outside);
         } catch (IllegalArgumentException _) { // a name is checked each time that it is resolved
@@ -54,7 +61,7 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
         }
     }
 
-    /** The wildcard address leads to this machine, past an exclusion of the loopback network. */
+    /** Refuses 0.0.0.0, which would bypass a ban on loopback. */
     private boolean isAllowed(InetAddress address) {
         return !address.isAnyLocalAddress() && networks.contains(address);
     }

@@ -7,15 +7,27 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ProtocolException;
+import java.time.Duration;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Status and beginning of the body of an HTTP response.
  *
  * <p>Limit: {@value #BYTES_MAX} bytes of the body are read, and as many of a line of the head.
+ *
+ * @param retryAfter from the header Retry-After, if that has seconds; otherwise zero
  */
-record ReceiverResponse(int status, String body) {
+record ReceiverResponse(int status, String body, Duration retryAfter) {
     private static final int BYTES_MAX = 16_384;
+    private static final Duration RETRY_AFTER_MAX = Duration.ofHours(1);
+    private static final Pattern RETRY_AFTER = Pattern.compile("retry-after:\\s*+(\\d{1,18})");
+
+    /** Returns whether the receiver has judged the message, and was neither busy nor broken. */
+    boolean isVerdict() {
+        return status / 100 == 2 || (status / 100 == 4 && status != 408 && status != 429);
+    }
 
     /** Reads a response. Fails: {@code IOException}, which quotes nothing of it. */
     static ReceiverResponse read(InputStream in) throws IOException {
@@ -27,16 +39,24 @@ record ReceiverResponse(int status, String body) {
             int status = Integer.parseInt(first.substring(9, 12));
             int length = status == 204 ? 0 : BYTES_MAX;
             boolean isChunked = false;
+            long retrySeconds = 0;
             for (String line = line(in); !line.isEmpty(); line = line(in)) {
                 String header = line.toLowerCase(Locale.ROOT);
                 if (header.startsWith("content-length:")) {
                     length = Math.min(length, size(header.substring(header.indexOf(':') + 1), 10));
                 }
+                Matcher retry = RETRY_AFTER.matcher(header);
+                if (retry.matches()) {
+                    retrySeconds =
+                            Math.min(Long.parseLong(retry.group(1)), RETRY_AFTER_MAX.toSeconds());
+                }
                 isChunked |= header.startsWith("transfer-encoding:") && header.contains("chunked");
             }
             if (status >= 200) {
                 return new ReceiverResponse(
-                        status, new String(isChunked ? chunks(in) : in.readNBytes(length), UTF_8));
+                        status,
+                        new String(isChunked ? chunks(in) : in.readNBytes(length), UTF_8),
+                        Duration.ofSeconds(retrySeconds));
             }
         }
     }

@@ -32,8 +32,22 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
 
     private static final String HMAC = "HmacSHA256";
 
+    /** Turns events into the text of a chat message. */
+    private interface Wording {
+        String of(List<WebhookEvent> events, int bytesMax);
+    }
+
     static WebhookMessage of(Webhook webhook, List<WebhookEvent> events, long nowMillis) {
-        ChatText chat = new ChatText(webhook);
+        return of(webhook, events, new ChatText(webhook)::of, nowMillis);
+    }
+
+    /** Returns a chat message that has no names, only the number of events of each kind. */
+    static WebhookMessage ofCounts(Webhook webhook, List<WebhookEvent> events, long nowMillis) {
+        return of(webhook, events, (all, _) -> new ChatText(webhook).counts(all), nowMillis);
+    }
+
+    private static WebhookMessage of(
+            Webhook webhook, List<WebhookEvent> events, Wording chat, long nowMillis) {
         return switch (webhook.format()) {
             case JSON -> json(webhook, events, nowMillis / 1000);
             case DINGTALK ->

@@ -5,6 +5,7 @@ import dev.pharos.core.webhook.WebhookCommand;
 import dev.pharos.core.webhook.WebhookEvent;
 import dev.pharos.core.webhook.WebhookView;
 import dev.pharos.core.webhook.WebhookView.Queued;
+import dev.pharos.server.service.webhook.WebhookSender.Failure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +24,6 @@ import org.slf4j.LoggerFactory;
 final class Outbox {
     private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
 
-    /** Source: DingTalk and WeCom take 20 messages a minute. */
-    private static final Duration CHAT_PAUSE = Duration.ofMillis(3_100);
-
     private static final Duration BACKOFF_MAX = Duration.ofMinutes(1);
     private static final int JSON_EVENTS_MAX = 500;
     private static final int DIRECT_MAX = 256;
@@ -33,6 +31,7 @@ final class Outbox {
     private final String name;
     private final WebhookLog log;
     private final WebhookSender sender;
+    private final ChatPace pace;
 
     /** Events that the log could not take. */
     private final Queue<WebhookEvent> direct = new ArrayBlockingQueue<>(DIRECT_MAX);
@@ -44,10 +43,25 @@ final class Outbox {
     private int failures;
     private long dueMillis;
 
-    Outbox(String name, WebhookLog log, WebhookSender sender) {
+    /** Whether {@link #dueMillis} is a turn that was reserved for the next chat message. */
+    private boolean hasTurn;
+
+    /** The batch that needs further messages. */
+    private Optional<Batch> unfinished = Optional.empty();
+
+    /**
+     * Events that are delivered together.
+     *
+     * @param upTo number of the last event from the log; 0 if there is none
+     * @param directCount how many of the events are from {@link #direct}
+     */
+    private record Batch(Delivery delivery, long upTo, int directCount) {}
+
+    Outbox(String name, WebhookLog log, WebhookSender sender, ChatPace pace) {
         this.name = name;
         this.log = log;
         this.sender = sender;
+        this.pace = pace;
     }
 
     void addDirect(WebhookEvent event) {
@@ -79,52 +93,95 @@ final class Outbox {
         if (!tried.equals(Optional.of(webhook))) {
             tried = Optional.of(webhook);
             failures = 0;
+            hasTurn = false;
+            unfinished = Optional.empty();
             dueMillis = log.runtime().steadyMillis();
         }
         return log.runtime().steadyMillis() >= dueMillis;
     }
 
+    /** Sends one message, and returns whether the next one may follow at once. */
     private boolean send(Webhook webhook, boolean isLeading) {
-        boolean isChat = webhook.format() != Webhook.Format.JSON;
-        long sent = unrecorded.map(WebhookCommand.RecordAttempt::upTo).orElse(0L);
+        unfinished = unfinished.filter(batch -> isLeading || batch.upTo() == 0);
+        Optional<Batch> next = unfinished.or(() -> collect(webhook, isLeading));
+        if (next.isEmpty()) {
+            hasTurn = false;
+            return false;
+        }
+        if (isChat(webhook) && !takeTurn(webhook)) {
+            return false;
+        }
+        Batch batch = next.get();
+        Delivery delivery = batch.delivery();
+        Optional<Failure> failure = delivery.sendNext(sender);
+        unfinished = next.filter(_ -> !delivery.isDone() && !delivery.hasFailed());
+        if (failure.isPresent()) {
+            backOff(batch, failure.get());
+        } else if (delivery.isDone()) {
+            finish(batch);
+        }
+        return failure.isEmpty();
+    }
+
+    private static boolean isChat(Webhook webhook) {
+        return webhook.format() != Webhook.Format.JSON;
+    }
+
+    private long lastSent() {
+        return unrecorded.map(WebhookCommand.RecordAttempt::upTo).orElse(0L);
+    }
+
+    private Optional<Batch> collect(Webhook webhook, boolean isLeading) {
+        long sent = lastSent();
         List<Queued> queued =
                 isLeading
                         ? log.view().waiting(name).stream()
                                 .filter(one -> one.number() > sent)
-                                .limit(isChat ? Long.MAX_VALUE : JSON_EVENTS_MAX)
+                                .limit(isChat(webhook) ? Long.MAX_VALUE : JSON_EVENTS_MAX)
                                 .toList()
                         : List.of();
         List<WebhookEvent> own = List.copyOf(direct);
-        if (queued.isEmpty() && own.isEmpty()) {
-            return false;
+        List<WebhookEvent> events =
+                Stream.concat(queued.stream().map(Queued::event), own.stream()).toList();
+        long upTo = queued.isEmpty() ? 0 : queued.getLast().number();
+        return events.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Batch(new Delivery(webhook, events), upTo, own.size()));
+    }
+
+    /** Returns whether the robot may get a message now; otherwise a later turn is reserved. */
+    private boolean takeTurn(Webhook webhook) {
+        long now = log.runtime().steadyMillis();
+        if (!hasTurn) {
+            dueMillis = pace.reserve(webhook.url(), now);
         }
-        Optional<String> failure =
-                sender.send(
-                        webhook,
-                        Stream.concat(queued.stream().map(Queued::event), own.stream()).toList());
-        var attempt =
-                new WebhookCommand.RecordAttempt(
-                        name,
-                        queued.isEmpty() ? sent : queued.getLast().number(),
-                        failure,
-                        log.runtime().millis());
-        long pauseMillis = isChat ? CHAT_PAUSE.toMillis() : 0;
-        if (failure.isPresent()) {
-            if (failures == 0) {
-                LOG.warn("webhook={} fails, and is tried again: {}", name, failure.get());
-            }
-            long backoff = Math.min(1_000L << Math.min(failures++, 10), BACKOFF_MAX.toMillis());
-            dueMillis = log.runtime().steadyMillis() + Math.max(pauseMillis, backoff);
-            log.append(attempt);
-            return false;
+        hasTurn = dueMillis > now;
+        return !hasTurn;
+    }
+
+    private void backOff(Batch batch, Failure failure) {
+        if (failures == 0) {
+            LOG.warn("webhook={} fails, and is tried again: {}", name, failure.reason());
         }
+        long backoff = Math.min(1_000L << Math.min(failures++, 10), BACKOFF_MAX.toMillis());
+        dueMillis =
+                log.runtime().steadyMillis() + Math.max(backoff, failure.retryAfter().toMillis());
+        log.append(attempt(batch, Optional.of(failure.reason())));
+    }
+
+    private void finish(Batch batch) {
         if (failures > 0) {
             LOG.info("webhook={} works again, after {} failures", name, failures);
         }
         failures = 0;
-        dueMillis = log.runtime().steadyMillis() + pauseMillis;
-        own.forEach(_ -> direct.remove());
-        unrecorded = Optional.of(attempt);
-        return true;
+        for (int i = 0; i < batch.directCount(); i++) {
+            direct.remove();
+        }
+        unrecorded = Optional.of(attempt(batch, Optional.empty()));
+    }
+
+    private WebhookCommand.RecordAttempt attempt(Batch batch, Optional<String> failure) {
+        return new WebhookCommand.RecordAttempt(
+                name, Math.max(batch.upTo(), lastSent()), failure, log.runtime().millis());
     }
 }

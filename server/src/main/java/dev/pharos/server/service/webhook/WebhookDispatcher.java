@@ -30,6 +30,7 @@ public final class WebhookDispatcher {
     private final BooleanSupplier leads;
     private final Findings findings;
     private final Map<String, Outbox> outboxes = new ConcurrentHashMap<>();
+    private final ChatPace pace = new ChatPace();
     private final Set<Object> running = ConcurrentHashMap.newKeySet();
 
     public WebhookDispatcher(
@@ -67,7 +68,8 @@ public final class WebhookDispatcher {
     }
 
     private Outbox outbox(Webhook webhook) {
-        return outboxes.computeIfAbsent(webhook.name(), name -> new Outbox(name, log, sender));
+        return outboxes.computeIfAbsent(
+                webhook.name(), name -> new Outbox(name, log, sender, pace));
     }
 
     private void start(Object owner, Runnable work) {

@@ -15,8 +15,6 @@ import dev.pharos.server.service.AuditTrail;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.state.ConfigStateMachine;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +39,6 @@ public record WebhookService(
     private static final int SECRET_MAX = 256;
     private static final int NAMESPACES_MAX = 100;
     private static final int NAMESPACE_LENGTH_MAX = 128;
-    private static final int PORT_MAX = 65_535;
     private static final String WEBHOOKS = "webhooks";
 
     /** Values of a webhook; an absent one stays as it is, or has its default in a new webhook. */
@@ -119,7 +116,7 @@ public record WebhookService(
                         Optional.empty(),
                         Map.of("user", caller.user()));
         await(audit.record(caller, "test-webhook name=" + name));
-        return sender.send(webhook, List.of(event));
+        return sender.send(webhook, List.of(event)).map(WebhookSender.Failure::reason);
     }
 
     private Webhook find(Caller caller, String name) {
@@ -160,18 +157,8 @@ public record WebhookService(
         if (webhook.url().length() > URL_MAX) {
             throw new FaultException(new Fault.TooLarge("url", webhook.url().length(), URL_MAX));
         }
-        URI url =
-                parse(webhook.url())
-                        .filter(
-                                one ->
-                                        "http".equalsIgnoreCase(one.getScheme())
-                                                || "https".equalsIgnoreCase(one.getScheme()))
-                        .filter(
-                                one ->
-                                        one.getHost() != null
-                                                && one.getPort() != 0
-                                                && one.getPort() <= PORT_MAX)
-                        .filter(one -> one.getRawUserInfo() == null && one.getRawFragment() == null)
+        WebhookUrl url =
+                WebhookUrl.parse(webhook.url())
                         .orElseThrow(
                                 () ->
                                         invalid(
@@ -182,14 +169,6 @@ public record WebhookService(
         Optional<String> refusal = sender.refusal(url);
         if (refusal.isPresent()) {
             throw invalid("url", refusal.get(), "an address in the allowed networks");
-        }
-    }
-
-    private static Optional<URI> parse(String url) {
-        try {
-            return Optional.of(new URI(url));
-        } catch (URISyntaxException _) {
-            return Optional.empty();
         }
     }
 

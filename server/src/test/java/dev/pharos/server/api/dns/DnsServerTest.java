@@ -6,7 +6,6 @@ import static dev.pharos.server.api.dns.Messages.code;
 import static dev.pharos.server.api.dns.Messages.hex;
 import static dev.pharos.server.api.dns.Messages.id;
 import static dev.pharos.server.api.dns.Messages.query;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,10 +13,6 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.bootstrap.ReservedPorts;
 import dev.pharos.server.spi.CatchUpStatus;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -29,6 +24,8 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** The sockets, with invalid messages, limits, and a node that lags. */
 final class DnsServerTest {

@@ -1,11 +1,10 @@
 package dev.pharos.server.api.dns;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.auth.RunningNode;
@@ -13,13 +12,6 @@ import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.bootstrap.ReservedPorts;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,6 +31,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A whole node, as {@code dig} and nginx see it. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

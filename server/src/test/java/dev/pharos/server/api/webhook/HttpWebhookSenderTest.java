@@ -9,13 +9,14 @@ import dev.pharos.core.webhook.Webhook.Format;
 import dev.pharos.core.webhook.WebhookEvent;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.service.webhook.WebhookSender.Failure;
+import dev.pharos.server.service.webhook.WebhookUrl;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.AllowedNetworks;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -116,24 +117,49 @@ final class HttpWebhookSenderTest {
         String url = receiver.url("/send?key=t0ken-t0ken");
         receiver.answer(200, "{\"errcode\":45009,\"errmsg\":\"too often: t0ken-t0ken\"}");
         assertThat(sender.send(webhook(url, Format.WECOM, ""), ONE))
+                .map(Failure::reason)
                 .contains("errcode 45009: too often: ***");
         receiver.answer(200, "{\"code\":19024,\"msg\":\"Key Words Not Found\"}");
         assertThat(sender.send(webhook(url, Format.FEISHU, ""), ONE))
+                .map(Failure::reason)
                 .contains("code 19024: Key Words Not Found");
         receiver.answer(200, "<html>");
         assertThat(sender.send(webhook(url, Format.DINGTALK, ""), ONE))
+                .map(Failure::reason)
                 .contains("the answer has no errcode; is the format right?");
         receiver.answer(404, "no_service");
         assertThat(sender.send(webhook(url, Format.SLACK, ""), ONE))
+                .map(Failure::reason)
                 .contains("status 404: no_service");
         receiver.answer(200, "{\"errcode\":0}");
         assertThat(sender.send(webhook(url, Format.DINGTALK, "key"), ONE)).isEmpty();
     }
 
     @Test
+    void readsHowLongToWaitAfterARateLimit() {
+        receiver.answer(429, "rate_limited");
+        assertThat(sender.send(webhook(receiver.url(""), Format.SLACK, ""), ONE))
+                .contains(new Failure("status 429: rate_limited", false, Duration.ofMinutes(2)));
+    }
+
+    /** Makes no connection. */
+    @Test
+    void acceptsAHostNameWithAnUnderscore() {
+        WebhookUrl url = WebhookUrl.parse("http://my_hook:8080/a_b").orElseThrow();
+        assertThat(url.host()).isEqualTo("my_hook");
+        assertThat(url.port()).isEqualTo(8080);
+        assertThat(url.uri()).hasPath("/a_b");
+        assertThat(sender.refusal(url)).isEmpty();
+        for (String other : List.of("http://a@my_hook", "http://my_hook:0", "http://my_hook:x")) {
+            assertThat(WebhookUrl.parse(other)).as(other).isEmpty();
+        }
+    }
+
+    @Test
     void followsNoRedirect() {
         receiver.answer(307, "");
         assertThat(sender.send(webhook(receiver.url(""), Format.JSON, ""), ONE))
+                .map(Failure::reason)
                 .contains("status 307; redirects are not followed");
         assertThat(receiver.messages()).hasSize(1);
     }
@@ -144,7 +170,8 @@ final class HttpWebhookSenderTest {
         assertThat(
                         sender("127.0.9.0/24", 60)
                                 .send(webhook(url, Format.JSON, ""), ONE)
-                                .orElseThrow())
+                                .orElseThrow()
+                                .reason())
                 .endsWith("is outside pharos.webhooks.allowed-networks");
         assertThat(receiver.messages()).isEmpty();
     }
@@ -163,9 +190,11 @@ final class HttpWebhookSenderTest {
                         "[::1]",
                         "0.0.0.0",
                         "[::]")) {
-            assertThat(standard.refusal(URI.create("http://" + host))).as(host).isPresent();
+            assertThat(standard.refusal(WebhookUrl.parse("http://" + host).orElseThrow()))
+                    .as(host)
+                    .isPresent();
         }
-        assertThat(standard.refusal(URI.create("http://192.0.2.1"))).isEmpty();
+        assertThat(standard.refusal(WebhookUrl.parse("http://192.0.2.1").orElseThrow())).isEmpty();
     }
 
     @Test
@@ -173,6 +202,7 @@ final class HttpWebhookSenderTest {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Webhook webhook = webhook("http://127.0.0.1:" + silent.getLocalPort(), Format.JSON, "");
             assertThat(sender(AllowedNetworks.LOOPBACK, 1).send(webhook, ONE))
+                    .map(Failure::reason)
                     .contains("no answer within 1 s");
         }
     }

@@ -13,12 +13,14 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 
 /** Receiver of webhooks on the loopback address. */
 public final class Receiver implements AutoCloseable {
     private final HttpServer server;
     private final List<Message> messages = new CopyOnWriteArrayList<>();
     private volatile int status = 200;
+    private volatile Predicate<String> isRefused = _ -> false;
     private volatile String answer = "{\"errcode\":0,\"code\":0}";
 
     /** A request, and the status of its answer. */
@@ -38,8 +40,12 @@ public final class Receiver implements AutoCloseable {
                     new Message(
                             exchange.getRequestURI(), exchange.getRequestHeaders(), body, code));
             exchange.getResponseHeaders().add("Location", url("/elsewhere"));
+            if (code == 429) {
+                exchange.getResponseHeaders().add("Retry-After", "120");
+            }
             exchange.sendResponseHeaders(code, 0);
-            exchange.getResponseBody().write(answer.getBytes(UTF_8));
+            String text = isRefused.test(body) ? "{\"errcode\":430101}" : answer;
+            exchange.getResponseBody().write(text.getBytes(UTF_8));
         }
     }
 
@@ -50,6 +56,11 @@ public final class Receiver implements AutoCloseable {
     public void answer(int code, String body) {
         answer = body;
         status = code;
+    }
+
+    /** Refuses all messages with this word from now on, as DingTalk refuses a link. */
+    public void refuse(String word) {
+        isRefused = body -> body.contains(word);
     }
 
     public List<Message> messages() {

@@ -1,0 +1,102 @@
+package dev.pharos.server.service.webhook;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import dev.pharos.core.webhook.Webhook;
+import dev.pharos.core.webhook.WebhookEvent;
+import dev.pharos.server.service.webhook.WebhookSender.Failure;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Delivers one batch of events, usually as one message.
+ *
+ * <p>Chat services refuse a message if a name in it looks like a link or a forbidden word. Their
+ * error codes for that are not all documented, so a refusal is tested instead. The next message
+ * only counts the events. If the service accepts that, each kind of event is sent once more in a
+ * message of its own, and is given up if it is refused again. So one bad name blocks neither later
+ * events nor the news of an outage.
+ *
+ * <p>Thread: one at a time.
+ */
+final class Delivery {
+    private static final Logger LOG = LoggerFactory.getLogger(Delivery.class);
+
+    private enum Step {
+        WHOLE,
+        COUNTS,
+        KINDS,
+        /** The events need not be sent again. */
+        DONE,
+        /** The events must be sent again, in a new batch. */
+        FAILED
+    }
+
+    private final Webhook webhook;
+    private final List<WebhookEvent> events;
+    private final Deque<List<WebhookEvent>> kinds = new ArrayDeque<>();
+    private Step step = Step.WHOLE;
+
+    Delivery(Webhook webhook, List<WebhookEvent> events) {
+        this.webhook = webhook;
+        this.events = events;
+    }
+
+    boolean isDone() {
+        return step == Step.DONE;
+    }
+
+    boolean hasFailed() {
+        return step == Step.FAILED;
+    }
+
+    /** Sends the next message; empty unless it has failed and must be repeated. Blocks. */
+    Optional<Failure> sendNext(WebhookSender sender) {
+        return switch (step) {
+            case WHOLE -> sendWhole(sender);
+            case COUNTS -> sendCounts(sender);
+            case KINDS -> sendKind(sender);
+            case DONE, FAILED -> throw new IllegalStateException("the delivery has ended");
+        };
+    }
+
+    private Optional<Failure> sendWhole(WebhookSender sender) {
+        Optional<Failure> failure = sender.send(webhook, events);
+        step = failure.map(one -> one.mayBeContent() ? Step.COUNTS : Step.FAILED).orElse(Step.DONE);
+        return failure;
+    }
+
+    private Optional<Failure> sendCounts(WebhookSender sender) {
+        Optional<Failure> failure = sender.sendCounts(webhook, events);
+        kinds.addAll(
+                events.stream()
+                        .collect(groupingBy(WebhookEvent::kind, TreeMap::new, toList()))
+                        .values());
+        step = failure.isEmpty() ? Step.KINDS : Step.FAILED;
+        return failure;
+    }
+
+    private Optional<Failure> sendKind(WebhookSender sender) {
+        Optional<Failure> failure = sender.send(webhook, kinds.getFirst());
+        if (failure.isPresent() && !failure.get().mayBeContent()) {
+            return failure;
+        }
+        List<WebhookEvent> sent = kinds.removeFirst();
+        failure.ifPresent(
+                refusal ->
+                        LOG.warn(
+                                "webhook={} refuses the text of events={}, so they were only"
+                                        + " counted: {}",
+                                webhook.name(),
+                                sent.size(),
+                                refusal.reason()));
+        step = kinds.isEmpty() ? Step.DONE : Step.KINDS;
+        return Optional.empty();
+    }
+}

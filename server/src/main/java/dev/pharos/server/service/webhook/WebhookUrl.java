@@ -1,0 +1,46 @@
+package dev.pharos.server.service.webhook;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Optional;
+
+/**
+ * URL of a receiver. {@link URI} finds no host in a name with an underscore, which services of
+ * Docker Compose may have, so host and port are kept here.
+ */
+public record WebhookUrl(URI uri, String host, int port) {
+    private static final int PORT_MAX = 65_535;
+
+    /** Returns the URL; empty unless it is HTTP or HTTPS with a host, and without user@ and #. */
+    public static Optional<WebhookUrl> parse(String text) {
+        try {
+            URI uri = new URI(new URI(text).toASCIIString());
+            URI plain = new URI(text.replace('_', 'x'));
+            boolean isEncrypted = "https".equalsIgnoreCase(uri.getScheme());
+            int standardPort = isEncrypted ? 443 : 80;
+            int port = plain.getPort() < 0 ? standardPort : plain.getPort();
+            if (!(isEncrypted || "http".equalsIgnoreCase(uri.getScheme()))
+                    || plain.getHost() == null
+                    || port == 0
+                    || port > PORT_MAX
+                    || plain.getRawUserInfo() != null
+                    || plain.getRawFragment() != null) {
+                return Optional.empty();
+            }
+            String host = uri.getRawAuthority().substring(0, plain.getHost().length());
+            return Optional.of(new WebhookUrl(uri, host, port));
+        } catch (URISyntaxException _) {
+            return Optional.empty();
+        }
+    }
+
+    public boolean isEncrypted() {
+        return "https".equalsIgnoreCase(uri.getScheme());
+    }
+
+    /** Leaves out the path, which may have a token. */
+    @Override
+    public String toString() {
+        return host + ":" + port;
+    }
+}
