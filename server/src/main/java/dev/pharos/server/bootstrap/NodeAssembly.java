@@ -11,6 +11,7 @@ import dev.pharos.server.api.net.UdpSender;
 import dev.pharos.server.api.rpc.RpcDispatcher;
 import dev.pharos.server.api.udp.UdpSubscriptions;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
+import dev.pharos.server.bootstrap.storage.AgreedStorage;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
 import dev.pharos.server.cluster.ClusterMaintenance;
@@ -219,6 +220,8 @@ public final class NodeAssembly implements AutoCloseable {
             closing.push(() -> http.drain(DRAIN));
             http.start(ports.httpSocket(), ListenPorts.KEY, httpTls);
             if (components.cluster().isPresent()) {
+                components.cluster().get().setServing(true);
+                closing.push(() -> components.cluster().get().setServing(false));
                 payloads.redirects().start(http::setKeepsAlive);
                 closing.push(payloads.redirects()::close);
             }
@@ -369,7 +372,12 @@ public final class NodeAssembly implements AutoCloseable {
      * Opens the durable storage. It is closed after the log, which writes to it until its own end.
      */
     private DurableStorage openStorage() throws IOException {
-        DurableStorage storage = components.storageFactory().open();
+        DurableStorage opened = components.storageFactory().open();
+        DurableStorage storage =
+                components
+                        .cluster()
+                        .<DurableStorage>map(cluster -> new AgreedStorage(opened, cluster))
+                        .orElse(opened);
         closing.push(storage.historyStore()::close);
         return storage;
     }

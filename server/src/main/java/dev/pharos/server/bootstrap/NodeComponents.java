@@ -100,7 +100,8 @@ public record NodeComponents(
                                 one ->
                                         new ChangeHints(
                                                 one.link(), () -> one.view().now().otherIds())),
-                        cluster.map(one -> one.self().address()));
+                        cluster.map(one -> one.self().address()),
+                        cluster.map(ClusterRuntime::store));
         return with(() -> MysqlStorage.open(storageFactory, options));
     }
 

@@ -5,7 +5,10 @@ import dev.pharos.server.api.http.AccessListener;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.cluster.MembershipPlan;
 import dev.pharos.server.bootstrap.folder.DataFolder;
+import dev.pharos.server.bootstrap.storage.StoreMarkFile;
 import dev.pharos.server.cluster.ClusterMembership;
+import dev.pharos.server.cluster.StoreAgreement;
+import dev.pharos.server.cluster.StoreMark;
 import dev.pharos.server.cluster.raft.RaftSettings;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.logging.AccessLog;
@@ -69,9 +72,10 @@ final class NodeRunner implements AutoCloseable {
             OpenFileLimit.ofThisProcess().finding().ifPresent(findings::report);
             new TlsPorts(settings).reportPlainText(findings);
             StoreGuard store = new StoreGuard(loaded, folder, findings);
+            StoreMark lastStore = lastStore(loaded, folder);
             LoadedSettings decided = store.decide();
             NodeComponents components =
-                    components(runtime, settings, folder, findings)
+                    components(runtime, decided, folder, lastStore, findings)
                             .with(findings)
                             .withConfiguredStorage(decided, folder, ConflictPolicy.STOP)
                             .with(folder.ephemeralSnapshot())
@@ -128,22 +132,47 @@ final class NodeRunner implements AutoCloseable {
                 componentSettings.memory(memory.heapMax()), componentSettings.memory(assumed));
     }
 
+    /** Returns the store that this node has last used as the member of a cluster. */
+    private static StoreMark lastStore(LoadedSettings loaded, DataFolder folder)
+            throws IOException {
+        StoreMarkFile file = new StoreMarkFile(folder);
+        if (loaded.settings().of(SettingKeys.STANDALONE)) {
+            file.delete();
+            return StoreMark.NONE;
+        }
+        StoreMark mark = file.read(loaded);
+        file.keep(mark); // the start changes the files from which a missing mark is derived
+        return mark;
+    }
+
     private NodeComponents components(
-            NodeRuntime runtime, Settings settings, DataFolder folder, Findings findings)
+            NodeRuntime runtime,
+            LoadedSettings loaded,
+            DataFolder folder,
+            StoreMark lastStore,
+            Findings findings)
             throws IOException, SettingException {
+        Settings settings = loaded.settings();
         String id = folder.nodeId(runtime.random());
         RaftSettings log = new ComponentSettings(settings).raft(folder.log(), id);
         if (settings.of(SettingKeys.STANDALONE)) {
             return NodeComponents.disk(log);
         }
         MembershipPlan plan = StartCheck.plan(settings);
+        StoreAgreement store =
+                new StoreAgreement(
+                        runtime,
+                        StoreMarkFile.addressOf(loaded),
+                        lastStore,
+                        new StoreMarkFile(folder));
         ClusterRuntime cluster =
                 ClusterRuntime.open(
                         runtime,
                         plan,
                         folder.clusterState(),
                         new NodeId(id),
-                        memory(settings),
+                        new ClusterRuntime.Compared(
+                                memory(settings), store, SharedSettings.of(settings)),
                         findings);
         closing.push(cluster::close);
         return NodeComponents.cluster(log, cluster);

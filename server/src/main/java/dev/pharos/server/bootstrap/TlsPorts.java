@@ -139,7 +139,7 @@ record TlsPorts(Settings settings) {
                 : Optional.empty();
     }
 
-    private boolean isHttpOn() {
+    boolean isHttpOn() {
         String wanted = settings.of(SettingKeys.HTTP_TLS);
         return wanted.isEmpty()
                 ? !settings.of(SettingKeys.HTTP_CERTIFICATE).isEmpty()

@@ -57,6 +57,7 @@ final class DoctorCli implements Callable<Integer> {
                     "no node runs on {folder}; checked what its start needs, except the content"
                             + " of its Raft log and snapshots, the database and the other nodes",
                     "{folder} 上没有节点在运行；已检查启动所需的条件，但未检查 Raft 日志和快照的内容、数据库及其他节点");
+    private static final Phrase URGENT = new Phrase("  URGENT", "  紧急");
     private static final Phrase SINCE = new Phrase("  since:  ", "  始于：");
     private static final Phrase CAUSE = new Phrase("  cause:  ", "  原因：");
     private static final Phrase REMEDY = new Phrase("  remedy: ", "  处理：");
@@ -74,6 +75,7 @@ final class DoctorCli implements Callable<Integer> {
                             FindingKind.DATABASE_UNREACHABLE,
                             FindingKind.DATABASE_UNUSABLE,
                             FindingKind.DATABASE_REPLACED,
+                            FindingKind.STORE_NOT_SHARED,
                             FindingKind.REMOVALS_HELD)
                     .map(FindingKind::code)
                     .collect(Collectors.toUnmodifiableSet());
@@ -261,7 +263,8 @@ final class DoctorCli implements Callable<Integer> {
     private void print(JsonObject finding) {
         // Nodes of earlier releases write English only.
         JsonObject words = finding.object("zh").filter(_ -> isChinese()).orElse(finding);
-        printLine(finding.text("name", "") + " (" + finding.text("place", "") + ")");
+        String urgency = finding.flag("urgent", false) ? text(URGENT) : "";
+        printLine(finding.text("name", "") + " (" + finding.text("place", "") + ")" + urgency);
         finding.text("since").ifPresent(time -> printLine(text(SINCE) + time));
         printLine(text(CAUSE) + words.text("cause", ""));
         printLine(text(REMEDY) + words.text("remedy", ""));

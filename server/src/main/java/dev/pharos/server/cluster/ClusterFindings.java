@@ -182,6 +182,7 @@ record ClusterFindings(ClusterObservation observation) {
     private Optional<Finding> trouble(SeedStatus seed) {
         NodeAddress node = seed.seed().address();
         return seed.report()
+                .filter(_ -> !seed.hasRefusedStore()) // that has a finding of its own
                 .map(NodeReport::trouble)
                 .filter(trouble -> !trouble.equals(NodeTrouble.NONE) && observation.hasLeader())
                 .map(

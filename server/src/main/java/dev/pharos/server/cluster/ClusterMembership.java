@@ -86,6 +86,7 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
     private volatile List<SeedNode> targets = List.of();
     private volatile Optional<Fault> removedReason = Optional.empty();
 
+    private volatile MembershipObserver observer = _ -> {};
     private Removal removal = Removal.NONE;
     private long changeNotBeforeMillis;
 
@@ -243,6 +244,16 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         return view;
     }
 
+    /** Order: before {@link #start}. */
+    void setObserver(MembershipObserver next) {
+        observer = next;
+    }
+
+    /** Returns the refusal of a node whose store is not the cluster's store. */
+    Optional<Fault> storeMismatch() {
+        return observer.storeMismatch();
+    }
+
     /** Tells all nodes why this one is not fit to lead or to take clients. */
     void reportTrouble(NodeTrouble now) {
         if (!now.equals(trouble)) {
@@ -381,7 +392,8 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         if (observation.isComplete()) {
             firstRound.complete(null);
         }
-        reports.broadcast(observation.own());
+        observer.observe(observation);
+        reports.broadcast(observation.own().withDetails(observer.details()));
         if (!isDeciding) {
             return;
         }
@@ -668,7 +680,8 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
                                 status(),
                                 voters(),
                                 Optional.of(memory.own()))
-                        .withTrouble(trouble);
+                        .withTrouble(trouble)
+                        .withDetails(observer.details());
         return new ClusterObservation(
                 self, own, seedList, reports.statuses(seeds(), self::isSameRun));
     }

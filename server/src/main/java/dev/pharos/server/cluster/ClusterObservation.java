@@ -5,8 +5,10 @@ import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.SeedNodes;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Everything that this node observes of the cluster at one moment.
@@ -26,6 +28,14 @@ record ClusterObservation(
     List<SeedStatus> listedSeeds() {
         return seeds.stream()
                 .filter(seed -> seedList.seeds().find(seed.seed().address()).isPresent())
+                .toList();
+    }
+
+    /** Returns the other nodes that have a valid report. A node with two entries counts once. */
+    List<SeedStatus> reportingOthers() {
+        Set<NodeId> seen = new HashSet<>(List.of(self.id()));
+        return seeds.stream()
+                .filter(seed -> seed.report().isPresent() && seen.add(seed.id().orElseThrow()))
                 .toList();
     }
 

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  * @param trouble its trouble; none in reports of earlier versions
  * @param sentAtMillis time of its wall clock; absent before it is sent, and in reports of earlier
  *     versions
+ * @param details absent in reports of release 0.3.0 and earlier
  */
 record NodeReport(
         Optional<String> cluster,
@@ -42,7 +43,8 @@ record NodeReport(
         Optional<StateMemoryLimits> memory,
         int level,
         NodeTrouble trouble,
-        Optional<Long> sentAtMillis) {
+        Optional<Long> sentAtMillis,
+        Optional<NodeDetails> details) {
     private static final int VERSION = 1;
 
     NodeReport {
@@ -70,19 +72,27 @@ record NodeReport(
                 memory,
                 FeatureLevel.CURRENT.number(),
                 NodeTrouble.NONE,
+                Optional.empty(),
                 Optional.empty());
     }
 
     NodeReport withTrouble(NodeTrouble now) {
-        return with(status, now, sentAtMillis);
+        return with(status, now, sentAtMillis, details);
+    }
+
+    NodeReport withDetails(Optional<NodeDetails> now) {
+        return with(status, trouble, sentAtMillis, now);
     }
 
     NodeReport sentAt(long millis) {
-        return with(status, trouble, Optional.of(millis));
+        return with(status, trouble, Optional.of(millis), details);
     }
 
     private NodeReport with(
-            Optional<RaftStatus> newStatus, NodeTrouble newTrouble, Optional<Long> sent) {
+            Optional<RaftStatus> newStatus,
+            NodeTrouble newTrouble,
+            Optional<Long> sent,
+            Optional<NodeDetails> newDetails) {
         return new NodeReport(
                 cluster,
                 seeds,
@@ -94,7 +104,8 @@ record NodeReport(
                 memory,
                 level,
                 newTrouble,
-                sent);
+                sent,
+                newDetails);
     }
 
     /**
@@ -117,7 +128,7 @@ record NodeReport(
                                         0,
                                         Duration.ZERO,
                                         Duration.ZERO));
-        return with(rough, trouble, Optional.empty());
+        return with(rough, trouble, Optional.empty(), details.map(NodeDetails::withoutCounters));
     }
 
     byte[] encode() {
@@ -135,6 +146,7 @@ record NodeReport(
         out.text(trouble.kind().name());
         out.text(trouble.text());
         out.optional(sentAtMillis, ByteWriter::int64);
+        out.optional(details, NodeDetails::write);
         return out.toBytes();
     }
 
@@ -172,7 +184,8 @@ record NodeReport(
                 in.hasMore() ? in.optional(NodeReport::memory) : Optional.empty(),
                 in.hasMore() ? in.int32() : FeatureLevel.FIRST.number(),
                 in.hasMore() ? trouble(in) : NodeTrouble.NONE,
-                in.hasMore() ? in.optional(ByteReader::int64) : Optional.empty());
+                in.hasMore() ? in.optional(ByteReader::int64) : Optional.empty(),
+                in.hasMore() ? in.optional(NodeDetails::read) : Optional.empty());
     }
 
     /** A kind of a later release counts as the worst one. */

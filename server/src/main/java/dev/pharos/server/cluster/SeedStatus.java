@@ -31,6 +31,15 @@ record SeedStatus(
         return id().filter(node::equals).isPresent();
     }
 
+    Optional<NodeDetails> details() {
+        return report.flatMap(NodeReport::details);
+    }
+
+    /** Returns whether the node reports that its store is not the cluster's store. */
+    boolean hasRefusedStore() {
+        return details().filter(its -> its.store().isRefused()).isPresent();
+    }
+
     boolean isTried() {
         return problem.kind() != PeerProblem.Kind.UNTRIED;
     }

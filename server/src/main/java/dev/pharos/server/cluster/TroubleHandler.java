@@ -72,7 +72,7 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
 
     @Override
     public Optional<Fault> unreadyReason() {
-        return removedReason().or(() -> unreadyReason);
+        return removedReason().or(membership::storeMismatch).or(() -> unreadyReason);
     }
 
     @Override
@@ -127,7 +127,10 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
                 sources.refusal.get().or(sources.member::lag).or(sources.member::isolation);
         Optional<Fault> drained = drain;
         membership.reportTrouble(trouble(outage, disk, drained));
-        disk.or(() -> drained).ifPresent(fault -> handOver(fault, disk.isPresent()));
+        // The leader finishes change requests and sends webhooks, which needs the right store.
+        disk.or(membership::storeMismatch)
+                .or(() -> drained)
+                .ifPresent(fault -> handOver(fault, disk.isPresent()));
         boolean isReplaceable = (outage.isPresent() || drained.isPresent()) && isReplaceable();
         // Counted from when another node can serve, as a shared outage ends sooner for some nodes.
         troubledChecks =

@@ -18,10 +18,22 @@ final class SettingGroup {
             Map.of(4, "a quarter", 5, "a fifth", 6, "a sixth", 8, "an eighth", 10, "a tenth");
 
     private final String title;
-    private final List<SettingKey<?>> keys = new ArrayList<>();
+    private final List<SettingKey<?>> keys;
+    private final Agreement agreement;
 
     SettingGroup(String title) {
+        this(title, new ArrayList<>(), Agreement.FREE);
+    }
+
+    private SettingGroup(String title, List<SettingKey<?>> keys, Agreement agreement) {
         this.title = title;
+        this.keys = keys;
+        this.agreement = agreement;
+    }
+
+    /** Returns this group for the declaration of a setting that must be equal on all members. */
+    SettingGroup shared(Agreement kind) {
+        return new SettingGroup(title, keys, kind);
     }
 
     String title() {
@@ -37,13 +49,17 @@ final class SettingGroup {
     SettingKey<Integer> integer(
             String name, int standard, String range, String description, String... otherNames) {
         SettingType.WholeNumber type = SettingType.WholeNumber.of(range);
-        return add(new SettingKey<>(name, type, standard, description, List.of(otherNames)));
+        return add(
+                new SettingKey<>(
+                        name, type, standard, description, List.of(otherNames), agreement));
     }
 
     SettingKey<Boolean> flag(
             String name, boolean standard, String description, String... otherNames) {
         SettingType.Flag type = new SettingType.Flag();
-        return add(new SettingKey<>(name, type, standard, description, List.of(otherNames)));
+        return add(
+                new SettingKey<>(
+                        name, type, standard, description, List.of(otherNames), agreement));
     }
 
     SettingKey<String> text(
@@ -52,7 +68,9 @@ final class SettingGroup {
             SettingType.Text type,
             String description,
             String... otherNames) {
-        return add(new SettingKey<>(name, type, standard, description, List.of(otherNames)));
+        return add(
+                new SettingKey<>(
+                        name, type, standard, description, List.of(otherNames), agreement));
     }
 
     /** Declares a setting with a duration. Numbers without a unit have that of the default. */
@@ -60,14 +78,16 @@ final class SettingGroup {
             String name, String standard, String range, String description, String... otherNames) {
         SettingType.TimeSpan type = SettingType.TimeSpan.of(standard, range);
         Duration value = type.parse(standard);
-        return add(new SettingKey<>(name, type, value, description, List.of(otherNames)));
+        return add(
+                new SettingKey<>(name, type, value, description, List.of(otherNames), agreement));
     }
 
     SettingKey<Long> size(
             String name, String standard, String range, String description, String... otherNames) {
         SettingType.Size type = SettingType.Size.of(range, 0);
         long value = type.parse(standard);
-        return add(new SettingKey<>(name, type, value, description, List.of(otherNames)));
+        return add(
+                new SettingKey<>(name, type, value, description, List.of(otherNames), agreement));
     }
 
     /**
@@ -80,7 +100,7 @@ final class SettingGroup {
     SettingKey<Long> memory(String name, int divisor, String description, String... otherNames) {
         SettingType.Size type = SettingType.Size.of(MEMORY_RANGE, divisor);
         String text = description.formatted(HEAP_PARTS.get(divisor));
-        return add(new SettingKey<>(name, type, 0L, text, List.of(otherNames)));
+        return add(new SettingKey<>(name, type, 0L, text, List.of(otherNames), agreement));
     }
 
     private <T> SettingKey<T> add(SettingKey<T> key) {

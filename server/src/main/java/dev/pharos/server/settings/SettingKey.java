@@ -10,18 +10,21 @@ public final class SettingKey<T> {
     private final T standard;
     private final String description;
     private final List<String> otherNames;
+    private final Agreement agreement;
 
     SettingKey(
             String name,
             SettingType<T> type,
             T standard,
             String description,
-            List<String> otherNames) {
+            List<String> otherNames,
+            Agreement agreement) {
         this.name = name;
         this.type = type;
         this.standard = standard;
         this.description = description;
         this.otherNames = otherNames;
+        this.agreement = agreement;
     }
 
     public String name() {
@@ -31,6 +34,16 @@ public final class SettingKey<T> {
     /** Returns other accepted names: former names, and names that Nacos has too. */
     List<String> otherNames() {
         return otherNames;
+    }
+
+    /** Returns whether the members of a cluster must agree on the value. */
+    public Agreement agreement() {
+        return agreement;
+    }
+
+    /** Returns whether the value must never be shown or sent. */
+    public boolean isSecret() {
+        return type.isSecret();
     }
 
     /** Returns the default value. */

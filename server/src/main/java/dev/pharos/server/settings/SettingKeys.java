@@ -1,5 +1,9 @@
 package dev.pharos.server.settings;
 
+import static dev.pharos.server.settings.Agreement.EQUAL;
+import static dev.pharos.server.settings.Agreement.GUARD;
+import static dev.pharos.server.settings.Agreement.HANDSHAKE;
+
 import dev.pharos.core.model.CommaList;
 import dev.pharos.server.spi.AllowedNetworks;
 import java.time.Duration;
@@ -59,12 +63,14 @@ public final class SettingKeys {
                     "nacos.server.port",
                     "nacos.application.port");
     public static final SettingKey<Integer> GRPC_PORT_OFFSET =
-            ADDRESSES.integer(
-                    "nacos.server.grpc.port.offset",
-                    1000,
-                    "-65535..65535",
-                    "Offset of the gRPC port from server.port. Clients of Nacos 2.x and 3.x"
-                            + " assume the same offset.");
+            ADDRESSES
+                    .shared(EQUAL)
+                    .integer(
+                            "nacos.server.grpc.port.offset",
+                            1000,
+                            "-65535..65535",
+                            "Offset of the gRPC port from server.port. Clients of Nacos 2.x and 3.x"
+                                    + " assume the same offset.");
     public static final SettingKey<String> LISTEN_ADDRESS =
             ADDRESSES.text(
                     "server.address",
@@ -82,14 +88,16 @@ public final class SettingKeys {
                             + " cannot be resolved causes a warning at the start.",
                     "nacos.server.ip");
     public static final SettingKey<String> CONTEXT_PATH =
-            ADDRESSES.text(
-                    "server.servlet.contextPath",
-                    "/nacos",
-                    PATH_PREFIX,
-                    "Prefix of all HTTP paths.",
-                    "server.contextPath",
-                    "server.servlet.context-path",
-                    "nacos.server.contextPath");
+            ADDRESSES
+                    .shared(EQUAL)
+                    .text(
+                            "server.servlet.contextPath",
+                            "/nacos",
+                            PATH_PREFIX,
+                            "Prefix of all HTTP paths.",
+                            "server.contextPath",
+                            "server.servlet.context-path",
+                            "nacos.server.contextPath");
     public static final SettingKey<Integer> CONSOLE_PORT =
             ADDRESSES.integer(
                     "nacos.console.port",
@@ -98,11 +106,13 @@ public final class SettingKeys {
                     "Second HTTP port, where the APIs for web consoles answer too. 0 opens none."
                             + " If the port is taken, the node starts without it and warns.");
     public static final SettingKey<String> CONSOLE_CONTEXT_PATH =
-            ADDRESSES.text(
-                    "nacos.console.contextPath",
-                    "",
-                    PATH_PREFIX,
-                    "Prefix of the HTTP paths at nacos.console.port.");
+            ADDRESSES
+                    .shared(EQUAL)
+                    .text(
+                            "nacos.console.contextPath",
+                            "",
+                            PATH_PREFIX,
+                            "Prefix of the HTTP paths at nacos.console.port.");
     public static final SettingKey<String> LOGS_FOLDER =
             ADDRESSES.text(
                     "pharos.logs",
@@ -142,108 +152,123 @@ public final class SettingKeys {
                             + " the number of addresses that the name has resolved to for 10 s,"
                             + " at least three. Ignored for other lists.");
     public static final SettingKey<String> CLUSTER_SECRET =
-            CLUSTER.text(
-                    "pharos.cluster.secret",
-                    "",
-                    SECRET,
-                    "Shared secret with which the nodes of the cluster authenticate each other."
-                            + " Without it, any process at a listed address is accepted as a"
-                            + " node. With the value generate, the node that forms the cluster"
-                            + " generates the secret, and pharos cluster token prints it there"
-                            + " for the other nodes.");
+            CLUSTER.shared(HANDSHAKE)
+                    .text(
+                            "pharos.cluster.secret",
+                            "",
+                            SECRET,
+                            "Shared secret with which the nodes of the cluster authenticate each"
+                                + " other. Without it, any process at a listed address is accepted"
+                                + " as a node. With the value generate, the node that forms the"
+                                + " cluster generates the secret, and pharos cluster token prints"
+                                + " it there for the other nodes.");
     public static final SettingKey<Integer> PEER_PORT_OFFSET =
-            CLUSTER.integer(
-                    "pharos.peer.port-offset",
-                    -1000,
-                    "-65535..65535",
-                    "Offset of the port for other nodes from server.port, the same on all nodes."
-                            + " The parameter ?raft_port= in the list of nodes overrides it for"
-                            + " one node.");
+            CLUSTER.shared(EQUAL)
+                    .integer(
+                            "pharos.peer.port-offset",
+                            -1000,
+                            "-65535..65535",
+                            "Offset of the port for other nodes from server.port, the same on all"
+                                + " nodes. The parameter ?raft_port= in the list of nodes overrides"
+                                + " it for one node.");
 
     private static final SettingGroup ACCOUNTS = new SettingGroup("Accounts");
     public static final SettingKey<Boolean> AUTH_CLIENTS =
-            ACCOUNTS.flag(
-                    "nacos.core.auth.enabled",
-                    false,
-                    "Requires a login from clients, over gRPC and HTTP, for the APIs v1 and v2, and"
-                            + " for backups. Without it, anybody who reaches the ports can read and"
-                            + " change configurations and services.",
-                    "nacos.auth.enable");
+            ACCOUNTS.shared(GUARD)
+                    .flag(
+                            "nacos.core.auth.enabled",
+                            false,
+                            "Requires a login from clients, over gRPC and HTTP, for the APIs v1 and"
+                                + " v2, and for backups. Without it, anybody who reaches the ports"
+                                + " can read and change configurations and services.",
+                            "nacos.auth.enable");
     public static final SettingKey<Boolean> AUTH_ADMIN =
-            ACCOUNTS.flag(
-                    "nacos.core.auth.admin.enabled",
-                    true,
-                    "Requires a login for the admin API v3.",
-                    "nacos.auth.admin.enable");
+            ACCOUNTS.shared(GUARD)
+                    .flag(
+                            "nacos.core.auth.admin.enabled",
+                            true,
+                            "Requires a login for the admin API v3.",
+                            "nacos.auth.admin.enable");
     public static final SettingKey<Boolean> AUTH_CONSOLE =
-            ACCOUNTS.flag(
-                    "nacos.core.auth.console.enabled",
-                    true,
-                    "Requires a login for the console API v3, and for users, roles and"
-                            + " permissions.",
-                    "nacos.auth.console.enable");
+            ACCOUNTS.shared(GUARD)
+                    .flag(
+                            "nacos.core.auth.console.enabled",
+                            true,
+                            "Requires a login for the console API v3, and for users, roles and"
+                                    + " permissions.",
+                            "nacos.auth.console.enable");
     public static final SettingKey<Boolean> FIRST_ADMIN =
-            ACCOUNTS.flag(
-                    "pharos.auth.first-admin",
-                    true,
-                    "Creates the administrator nacos at the first start of the cluster, and shows"
-                            + " its random password on the terminal. With false, the first call of"
-                            + " POST /v3/auth/user/admin creates it, as in Nacos: whoever is first"
-                            + " is the administrator.");
+            ACCOUNTS.shared(EQUAL)
+                    .flag(
+                            "pharos.auth.first-admin",
+                            true,
+                            "Creates the administrator nacos at the first start of the cluster, and"
+                                + " shows its random password on the terminal. With false, the"
+                                + " first call of POST /v3/auth/user/admin creates it, as in Nacos:"
+                                + " whoever is first is the administrator.");
     public static final SettingKey<String> TOKEN_KEY =
-            ACCOUNTS.text(
-                    "nacos.core.auth.plugin.nacos.token.secret.key",
-                    "",
-                    SECRET,
-                    "Key that signs access tokens, the same on all nodes: at least 32 bytes in"
-                            + " Base64. When empty, the cluster generates one.",
-                    "nacos.core.auth.default.token.secret.key",
-                    "nacos.auth.token");
+            ACCOUNTS.shared(GUARD)
+                    .text(
+                            "nacos.core.auth.plugin.nacos.token.secret.key",
+                            "",
+                            SECRET,
+                            "Key that signs access tokens, the same on all nodes: at least 32 bytes"
+                                    + " in Base64. When empty, the cluster generates one.",
+                            "nacos.core.auth.default.token.secret.key",
+                            "nacos.auth.token");
     public static final SettingKey<Duration> TOKEN_LIFE =
-            ACCOUNTS.duration(
-                    "nacos.core.auth.plugin.nacos.token.expire.seconds",
-                    "18000s",
-                    "60s..365d",
-                    "Time after which an access token expires. Clients renew it before.",
-                    "nacos.core.auth.default.token.expire.seconds",
-                    "nacos.auth.token.expire.seconds");
+            ACCOUNTS.shared(EQUAL)
+                    .duration(
+                            "nacos.core.auth.plugin.nacos.token.expire.seconds",
+                            "18000s",
+                            "60s..365d",
+                            "Time after which an access token expires. Clients renew it before.",
+                            "nacos.core.auth.default.token.expire.seconds",
+                            "nacos.auth.token.expire.seconds");
     public static final SettingKey<String> IDENTITY_KEY =
-            ACCOUNTS.text(
-                    "nacos.core.auth.server.identity.key",
-                    "",
-                    ANY_OR_EMPTY,
-                    "HTTP header with which tools identify themselves as a server instead of"
-                            + " logging in. Such a request may do everything. Off when empty.",
-                    "nacos.auth.identity.key");
+            ACCOUNTS.shared(GUARD)
+                    .text(
+                            "nacos.core.auth.server.identity.key",
+                            "",
+                            ANY_OR_EMPTY,
+                            "HTTP header with which tools identify themselves as a server instead"
+                                    + " of logging in. Such a request may do everything. Off when"
+                                    + " empty.",
+                            "nacos.auth.identity.key");
     public static final SettingKey<String> IDENTITY_VALUE =
-            ACCOUNTS.text(
-                    "nacos.core.auth.server.identity.value",
-                    "",
-                    SECRET,
-                    "Secret value of that header. Off when empty.",
-                    "nacos.auth.identity.value");
+            ACCOUNTS.shared(GUARD)
+                    .text(
+                            "nacos.core.auth.server.identity.value",
+                            "",
+                            SECRET,
+                            "Secret value of that header. Off when empty.",
+                            "nacos.auth.identity.value");
 
     private static final SettingGroup LDAP = new SettingGroup("LDAP");
     public static final SettingKey<String> AUTH_SYSTEM =
-            LDAP.text(
-                    "nacos.core.auth.system.type",
-                    "nacos",
-                    ANY,
-                    "With ldap, the users of a directory can log in, beside the local accounts.",
-                    "nacos.auth.system.type");
+            LDAP.shared(GUARD)
+                    .text(
+                            "nacos.core.auth.system.type",
+                            "nacos",
+                            ANY,
+                            "With ldap, the users of a directory can log in, beside the local"
+                                    + " accounts.",
+                            "nacos.auth.system.type");
     public static final SettingKey<String> LDAP_URL =
-            LDAP.text(
-                    "nacos.core.auth.ldap.url",
-                    "ldap://localhost:389",
-                    ANY,
-                    "Server, with ldap:// or ldaps://. Several, with blanks between them, are tried"
-                            + " in their order.");
+            LDAP.shared(EQUAL)
+                    .text(
+                            "nacos.core.auth.ldap.url",
+                            "ldap://localhost:389",
+                            ANY,
+                            "Server, with ldap:// or ldaps://. Several, with blanks between them,"
+                                    + " are tried in their order.");
     public static final SettingKey<String> LDAP_BASE =
-            LDAP.text(
-                    "nacos.core.auth.ldap.basedc",
-                    "dc=example,dc=org",
-                    ANY_OR_EMPTY,
-                    "Entry below which users are searched.");
+            LDAP.shared(GUARD)
+                    .text(
+                            "nacos.core.auth.ldap.basedc",
+                            "dc=example,dc=org",
+                            ANY_OR_EMPTY,
+                            "Entry below which users are searched.");
     public static final SettingKey<String> LDAP_BIND_DN =
             LDAP.text(
                     "nacos.core.auth.ldap.userDn",
@@ -257,16 +282,20 @@ public final class SettingKeys {
                     SECRET,
                     "Password of that account.");
     public static final SettingKey<String> LDAP_NAME_ATTRIBUTE =
-            LDAP.text(
-                    "nacos.core.auth.ldap.filter.prefix",
-                    "uid",
-                    ANY,
-                    "Attribute with the name that users type; sAMAccountName in Active Directory.");
+            LDAP.shared(GUARD)
+                    .text(
+                            "nacos.core.auth.ldap.filter.prefix",
+                            "uid",
+                            ANY,
+                            "Attribute with the name that users type; sAMAccountName in Active"
+                                    + " Directory.");
     public static final SettingKey<Boolean> LDAP_CASE_SENSITIVE =
-            LDAP.flag(
-                    "nacos.core.auth.ldap.case.sensitive",
-                    true,
-                    "With false, a typed name counts in lower case, and so do new accounts.");
+            LDAP.shared(EQUAL)
+                    .flag(
+                            "nacos.core.auth.ldap.case.sensitive",
+                            true,
+                            "With false, a typed name counts in lower case, and so do new"
+                                    + " accounts.");
     public static final SettingKey<Duration> LDAP_TIMEOUT =
             LDAP.duration(
                     "nacos.core.auth.ldap.timeout",
@@ -274,16 +303,19 @@ public final class SettingKeys {
                     "1ms..10m",
                     "Longest wait for a connection to a server, and for each of its answers.");
     public static final SettingKey<String> LDAP_ROLES =
-            LDAP.text(
-                    "pharos.auth.ldap.roles",
-                    "",
-                    ANY_OR_EMPTY,
-                    "Roles that the members of groups get: pairs ROLE:DN, with ; between them.");
+            LDAP.shared(GUARD)
+                    .text(
+                            "pharos.auth.ldap.roles",
+                            "",
+                            ANY_OR_EMPTY,
+                            "Roles that the members of groups get: pairs ROLE:DN, with ; between"
+                                    + " them.");
     public static final SettingKey<Boolean> LDAP_START_TLS =
-            LDAP.flag(
-                    "pharos.auth.ldap.start-tls",
-                    false,
-                    "Requires StartTLS of servers with ldap://.");
+            LDAP.shared(GUARD)
+                    .flag(
+                            "pharos.auth.ldap.start-tls",
+                            false,
+                            "Requires StartTLS of servers with ldap://.");
     public static final SettingKey<String> LDAP_TRUSTED =
             LDAP.text(
                     "pharos.auth.ldap.trust-certificate",
@@ -294,14 +326,17 @@ public final class SettingKeys {
 
     private static final SettingGroup TLS = new SettingGroup("TLS");
     public static final SettingKey<Boolean> GRPC_TLS =
-            TLS.flag("nacos.remote.server.rpc.tls.enableTls", false, "TLS at the gRPC port.");
+            TLS.shared(GUARD)
+                    .flag("nacos.remote.server.rpc.tls.enableTls", false, "TLS at the gRPC port.");
     public static final SettingKey<Boolean> TLS_PLAIN =
-            TLS.flag(
-                    "nacos.remote.server.rpc.tls.compatibility",
-                    true,
-                    "Clients without TLS may use the gRPC port and the HTTP ports too. Switch it"
-                            + " off when all clients use TLS. With server.ssl.client-auth=need,"
-                            + " plain HTTP is accepted only if true is set explicitly.");
+            TLS.shared(GUARD)
+                    .flag(
+                            "nacos.remote.server.rpc.tls.compatibility",
+                            true,
+                            "Clients without TLS may use the gRPC port and the HTTP ports too."
+                                    + " Switch it off when all clients use TLS. With"
+                                    + " server.ssl.client-auth=need, plain HTTP is accepted only if"
+                                    + " true is set explicitly.");
     public static final SettingKey<String> GRPC_CERTIFICATE =
             TLS.text(
                     "nacos.remote.server.rpc.tls.certChainFile",
@@ -323,10 +358,11 @@ public final class SettingKeys {
                     SECRET,
                     "Password of the private key or of the key store.");
     public static final SettingKey<Boolean> GRPC_CLIENT_CERTIFICATE =
-            TLS.flag(
-                    "nacos.remote.server.rpc.tls.mutualAuthEnable",
-                    false,
-                    "Requires a certificate from gRPC clients.");
+            TLS.shared(GUARD)
+                    .flag(
+                            "nacos.remote.server.rpc.tls.mutualAuthEnable",
+                            false,
+                            "Requires a certificate from gRPC clients.");
     public static final SettingKey<String> GRPC_TRUST =
             TLS.text(
                     "nacos.remote.server.rpc.tls.trustCollectionCertFile",
@@ -335,28 +371,31 @@ public final class SettingKeys {
                     "Certificates in PEM that have signed those of the clients. When "
                             + "empty, those in the file of the certificate.");
     public static final SettingKey<String> TLS_PROTOCOLS =
-            TLS.text(
-                    "nacos.remote.server.rpc.tls.protocols",
-                    "",
-                    ANY,
-                    "Allowed versions of TLS at all ports, separated by commas, such as "
-                            + "TLSv1.3. When empty, those that the JDK allows.",
-                    "server.ssl.enabled-protocols");
+            TLS.shared(EQUAL)
+                    .text(
+                            "nacos.remote.server.rpc.tls.protocols",
+                            "",
+                            ANY,
+                            "Allowed versions of TLS at all ports, separated by commas, such as "
+                                    + "TLSv1.3. When empty, those that the JDK allows.",
+                            "server.ssl.enabled-protocols");
     public static final SettingKey<String> TLS_CIPHERS =
-            TLS.text(
-                    "nacos.remote.server.rpc.tls.ciphers",
-                    "",
-                    ANY,
-                    "Allowed cipher suites at all ports, separated by commas. When "
-                            + "empty, those that the JDK allows.",
-                    "server.ssl.ciphers");
+            TLS.shared(EQUAL)
+                    .text(
+                            "nacos.remote.server.rpc.tls.ciphers",
+                            "",
+                            ANY,
+                            "Allowed cipher suites at all ports, separated by commas. When "
+                                    + "empty, those that the JDK allows.",
+                            "server.ssl.ciphers");
     public static final SettingKey<String> HTTP_TLS =
-            TLS.text(
-                    "server.ssl.enabled",
-                    "",
-                    SWITCH,
-                    "TLS at the HTTP ports. When empty, it is on if "
-                            + "server.ssl.certificate is set.");
+            TLS.shared(GUARD)
+                    .text(
+                            "server.ssl.enabled",
+                            "",
+                            SWITCH,
+                            "TLS at the HTTP ports. When empty, it is on if "
+                                    + "server.ssl.certificate is set.");
     public static final SettingKey<String> HTTP_CERTIFICATE =
             TLS.text(
                     "server.ssl.certificate",
@@ -387,12 +426,13 @@ public final class SettingKeys {
                     ANY,
                     "Entry of the key store. When empty, the first one with a private " + "key.");
     public static final SettingKey<String> HTTP_CLIENT_CERTIFICATE =
-            TLS.text(
-                    "server.ssl.client-auth",
-                    "none",
-                    CLIENT_CERTIFICATE,
-                    "Certificates of HTTP clients: need requires one, want checks it if "
-                            + "there is one.");
+            TLS.shared(GUARD)
+                    .text(
+                            "server.ssl.client-auth",
+                            "none",
+                            CLIENT_CERTIFICATE,
+                            "Certificates of HTTP clients: need requires one, want checks it if "
+                                    + "there is one.");
     public static final SettingKey<String> HTTP_TRUST =
             TLS.text(
                     "server.ssl.trust-certificate",
@@ -408,13 +448,15 @@ public final class SettingKeys {
                     SECRET,
                     "Password of the key store with these certificates.");
     public static final SettingKey<Boolean> PEER_TLS =
-            TLS.flag("nacos.remote.peer.rpc.tls.enableTls", false, "TLS between nodes.");
+            TLS.shared(GUARD)
+                    .flag("nacos.remote.peer.rpc.tls.enableTls", false, "TLS between nodes.");
     public static final SettingKey<Boolean> PEER_PLAIN =
-            TLS.flag(
-                    "nacos.remote.peer.rpc.tls.compatibility",
-                    true,
-                    "Nodes without TLS may connect, and this node connects to them in "
-                            + "plain text. Switch it off when all nodes use TLS.");
+            TLS.shared(GUARD)
+                    .flag(
+                            "nacos.remote.peer.rpc.tls.compatibility",
+                            true,
+                            "Nodes without TLS may connect, and this node connects to them in "
+                                    + "plain text. Switch it off when all nodes use TLS.");
     public static final SettingKey<String> PEER_CERTIFICATE =
             TLS.text(
                     "nacos.remote.peer.rpc.tls.certChainFile",
@@ -436,10 +478,11 @@ public final class SettingKeys {
                     SECRET,
                     "Password of the private key or of the key store.");
     public static final SettingKey<Boolean> PEER_CLIENT_CERTIFICATE =
-            TLS.flag(
-                    "nacos.remote.peer.rpc.tls.mutualAuthEnable",
-                    false,
-                    "Requires a certificate from nodes that connect.");
+            TLS.shared(GUARD)
+                    .flag(
+                            "nacos.remote.peer.rpc.tls.mutualAuthEnable",
+                            false,
+                            "Requires a certificate from nodes that connect.");
     public static final SettingKey<String> PEER_TRUST =
             TLS.text(
                     "nacos.remote.peer.rpc.tls.trustCollectionCertFile",
@@ -451,43 +494,48 @@ public final class SettingKeys {
 
     private static final SettingGroup SERVICES = new SettingGroup("Services and instances");
     public static final SettingKey<Boolean> EXPIRE_INSTANCE =
-            SERVICES.flag(
-                    "nacos.naming.expireInstance",
-                    true,
-                    "Removes ephemeral instances whose heartbeats have stopped; false only marks"
-                            + " them as unhealthy.");
-    public static final SettingKey<Boolean> EMPTY_SERVICE_CLEAN =
-            SERVICES.flag(
-                    "nacos.naming.empty-service.auto-clean",
-                    true,
-                    "Removes services without instances, except those that were created"
-                            + " explicitly.");
-    public static final SettingKey<Duration> EMPTY_SERVICE_EXPIRY =
-            SERVICES.duration(
-                    "nacos.naming.clean.empty-service.expired-time",
-                    "60000ms",
-                    "1s..36500d",
-                    "Time after which a service without instances is removed.");
-    public static final SettingKey<String> ALLOWED_NETWORKS =
-            SERVICES.text(
-                    "pharos.registry.allowed-networks",
-                    AllowedNetworks.STANDARD,
-                    new SettingType.Text(
-                            AllowedNetworks::isValid,
-                            "networks such as 10.0.0.0/8, separated by commas",
+            SERVICES.shared(EQUAL)
+                    .flag(
+                            "nacos.naming.expireInstance",
                             true,
-                            false),
-                    "Networks that health checks and UDP pushes may be sent to. ! before a network"
-                            + " excludes it, and the smallest network that contains an address"
-                            + " decides. Instances elsewhere keep their health; clients elsewhere"
-                            + " poll.");
+                            "Removes ephemeral instances whose heartbeats have stopped; false only"
+                                    + " marks them as unhealthy.");
+    public static final SettingKey<Boolean> EMPTY_SERVICE_CLEAN =
+            SERVICES.shared(EQUAL)
+                    .flag(
+                            "nacos.naming.empty-service.auto-clean",
+                            true,
+                            "Removes services without instances, except those that were created"
+                                    + " explicitly.");
+    public static final SettingKey<Duration> EMPTY_SERVICE_EXPIRY =
+            SERVICES.shared(EQUAL)
+                    .duration(
+                            "nacos.naming.clean.empty-service.expired-time",
+                            "60000ms",
+                            "1s..36500d",
+                            "Time after which a service without instances is removed.");
+    public static final SettingKey<String> ALLOWED_NETWORKS =
+            SERVICES.shared(GUARD)
+                    .text(
+                            "pharos.registry.allowed-networks",
+                            AllowedNetworks.STANDARD,
+                            new SettingType.Text(
+                                    AllowedNetworks::isValid,
+                                    "networks such as 10.0.0.0/8, separated by commas",
+                                    true,
+                                    false),
+                            "Networks that health checks and UDP pushes may be sent to. ! before a"
+                                + " network excludes it, and the smallest network that contains an"
+                                + " address decides. Instances elsewhere keep their health; clients"
+                                + " elsewhere poll.");
     public static final SettingKey<Integer> METADATA_MAX =
-            SERVICES.integer(
-                    "nacos.naming.service.metadata.length",
-                    2 << 20,
-                    "64..4194304",
-                    "Maximum length of the metadata of one instance, keys and values together."
-                            + " Unit: characters.");
+            SERVICES.shared(EQUAL)
+                    .integer(
+                            "nacos.naming.service.metadata.length",
+                            2 << 20,
+                            "64..4194304",
+                            "Maximum length of the metadata of one instance, keys and values"
+                                    + " together. Unit: characters.");
     public static final SettingKey<Integer> NAMING_QUEUE_MAX =
             SERVICES.integer(
                     "pharos.registry.waiting-max",
@@ -527,15 +575,17 @@ public final class SettingKeys {
                             + " until their clients have reconnected. While clients keep returning,"
                             + " it lasts up to ten times as long.");
     public static final SettingKey<Duration> AWAY_GRACE =
-            SERVICES.duration(
-                    "pharos.registry.failover-grace",
-                    "30s",
-                    "1s..1h",
-                    "When a node fails, time for which instances of its gRPC clients stay visible"
-                            + " until the clients have reconnected to another node. It begins with"
-                            + " the node's last report, up to 2 s before the failure. While clients"
-                            + " keep returning, it lasts up to ten times as long.",
-                    "pharos.registry.away-grace");
+            SERVICES.shared(EQUAL)
+                    .duration(
+                            "pharos.registry.failover-grace",
+                            "30s",
+                            "1s..1h",
+                            "When a node fails, time for which instances of its gRPC clients stay"
+                                + " visible until the clients have reconnected to another node. It"
+                                + " begins with the node's last report, up to 2 s before the"
+                                + " failure. While clients keep returning, it lasts up to ten times"
+                                + " as long.",
+                            "pharos.registry.away-grace");
     public static final SettingKey<Duration> INITIAL_STATE_TIMEOUT =
             SERVICES.duration(
                     "pharos.registry.initial-sync-timeout",
@@ -545,30 +595,33 @@ public final class SettingKeys {
                             + " nodes before it serves clients.",
                     "pharos.registry.fill-max");
     public static final SettingKey<Duration> OVERRIDE_RETENTION =
-            SERVICES.duration(
-                    "pharos.registry.override-retention",
-                    "30d",
-                    "1h..36500d",
-                    "Time for which an instance that an operator disabled stays disabled while it"
-                            + " is not registered. Weight and metadata that an operator set are"
-                            + " kept for 15 minutes.",
-                    "pharos.registry.amendment-retention");
+            SERVICES.shared(EQUAL)
+                    .duration(
+                            "pharos.registry.override-retention",
+                            "30d",
+                            "1h..36500d",
+                            "Time for which an instance that an operator disabled stays disabled"
+                                    + " while it is not registered. Weight and metadata that an"
+                                    + " operator set are kept for 15 minutes.",
+                            "pharos.registry.amendment-retention");
     public static final SettingKey<Integer> UNUSED_OVERRIDES_MAX =
-            SERVICES.integer(
-                    "pharos.registry.unused-overrides-max",
-                    1000,
-                    "0..20000",
-                    "Maximum number of instances of one service that are not registered but have"
-                            + " settings of an operator. Beyond it, the settings of the longest"
-                            + " absent instances are removed first.",
-                    "pharos.registry.amendments-idle-max");
+            SERVICES.shared(EQUAL)
+                    .integer(
+                            "pharos.registry.unused-overrides-max",
+                            1000,
+                            "0..20000",
+                            "Maximum number of instances of one service that are not registered but"
+                                + " have settings of an operator. Beyond it, the settings of the"
+                                + " longest absent instances are removed first.",
+                            "pharos.registry.amendments-idle-max");
 
     private static final SettingGroup DNS = new SettingGroup("DNS");
     public static final SettingKey<Boolean> DNS_ENABLED =
-            DNS.flag(
-                    "nacos.naming.dns.enabled",
-                    false,
-                    "Answers DNS queries for services, without a login.");
+            DNS.shared(GUARD)
+                    .flag(
+                            "nacos.naming.dns.enabled",
+                            false,
+                            "Answers DNS queries for services, without a login.");
     public static final SettingKey<Integer> DNS_PORT =
             DNS.integer("nacos.naming.dns.port", 5353, "1..65535", "Port of DNS, for UDP and TCP.");
     public static final SettingKey<String> DNS_ADDRESS =
@@ -578,36 +631,42 @@ public final class SettingKeys {
                     address("an IP address or host name of this machine, or empty"),
                     "Address on which DNS listens; that of server.address when empty.");
     public static final SettingKey<String> DNS_SUFFIX =
-            DNS.text(
-                    "nacos.naming.dns.domain-suffix",
-                    "nacos",
-                    new SettingType.Text(
-                            text ->
-                                    text.length() <= 200
-                                            && text.matches("[\\w-]{1,63}(\\.[\\w-]{1,63})*\\.?"),
-                            "a domain name of at most 200 characters"),
-                    "End of all names. Queries for other names are refused.");
+            DNS.shared(EQUAL)
+                    .text(
+                            "nacos.naming.dns.domain-suffix",
+                            "nacos",
+                            new SettingType.Text(
+                                    text ->
+                                            text.length() <= 200
+                                                    && text.matches(
+                                                            "[\\w-]{1,63}(\\.[\\w-]{1,63})*\\.?"),
+                                    "a domain name of at most 200 characters"),
+                            "End of all names. Queries for other names are refused.");
     public static final SettingKey<String> DNS_NAMESPACES =
-            DNS.text(
-                    "nacos.naming.dns.namespace",
-                    "public",
-                    new SettingType.Text(
-                            text -> !CommaList.parse(text).isEmpty(),
-                            "ids of namespaces, separated by commas"),
-                    "Namespaces that DNS shows. Names without a namespace are in the first one.");
+            DNS.shared(GUARD)
+                    .text(
+                            "nacos.naming.dns.namespace",
+                            "public",
+                            new SettingType.Text(
+                                    text -> !CommaList.parse(text).isEmpty(),
+                                    "ids of namespaces, separated by commas"),
+                            "Namespaces that DNS shows. Names without a namespace are in the first"
+                                    + " one.");
     public static final SettingKey<String> DNS_DEFAULT_GROUP =
-            DNS.text(
-                    "nacos.naming.dns.default-group",
-                    "DEFAULT_GROUP",
-                    ANY,
-                    "Group of names without a group.");
+            DNS.shared(EQUAL)
+                    .text(
+                            "nacos.naming.dns.default-group",
+                            "DEFAULT_GROUP",
+                            ANY,
+                            "Group of names without a group.");
     public static final SettingKey<Duration> DNS_TTL =
-            DNS.duration(
-                    "nacos.naming.dns.ttl",
-                    "60s",
-                    "0s..1d",
-                    "Time for which clients may keep an answer, and so call an instance that is"
-                            + " gone.");
+            DNS.shared(EQUAL)
+                    .duration(
+                            "nacos.naming.dns.ttl",
+                            "60s",
+                            "0s..1d",
+                            "Time for which clients may keep an answer, and so call an instance"
+                                    + " that is gone.");
 
     private static final SettingGroup PUSH = new SettingGroup("Push");
     public static final SettingKey<Duration> PUSH_WINDOW_MIN =
@@ -653,52 +712,63 @@ public final class SettingKeys {
                             + " the other memory limits are larger than by default.");
 
     public static final SettingKey<Integer> SERVICE_PATTERNS_MAX =
-            PUSH.integer(
-                    "nacos.naming.fuzzy.watch.max.pattern.count",
-                    20,
-                    "1..100000",
-                    "Maximum number of patterns by which all clients of a node together watch"
-                            + " services.");
+            PUSH.shared(EQUAL)
+                    .integer(
+                            "nacos.naming.fuzzy.watch.max.pattern.count",
+                            20,
+                            "1..100000",
+                            "Maximum number of patterns by which all clients of a node together"
+                                    + " watch services.");
     public static final SettingKey<Integer> SERVICE_MATCHES_MAX =
-            PUSH.integer(
-                    "nacos.naming.fuzzy.watch.max.pattern.match.service.count",
-                    500,
-                    "1..100000",
-                    "Maximum number of services that a client is told for one pattern.");
+            PUSH.shared(EQUAL)
+                    .integer(
+                            "nacos.naming.fuzzy.watch.max.pattern.match.service.count",
+                            500,
+                            "1..100000",
+                            "Maximum number of services that a client is told for one pattern.");
     public static final SettingKey<Integer> CONFIG_PATTERNS_MAX =
-            PUSH.integer(
-                    "nacos.config.fuzzy.watch.max.pattern.count",
-                    20,
-                    "1..100000",
-                    "Maximum number of patterns by which all clients of a node together watch"
-                            + " configurations.");
+            PUSH.shared(EQUAL)
+                    .integer(
+                            "nacos.config.fuzzy.watch.max.pattern.count",
+                            20,
+                            "1..100000",
+                            "Maximum number of patterns by which all clients of a node together"
+                                    + " watch configurations.");
     public static final SettingKey<Integer> CONFIG_MATCHES_MAX =
-            PUSH.integer(
-                    "nacos.config.fuzzy.watch.max.pattern.match.config.count",
-                    500,
-                    "1..100000",
-                    "Maximum number of configurations that a client is told for one pattern.");
+            PUSH.shared(EQUAL)
+                    .integer(
+                            "nacos.config.fuzzy.watch.max.pattern.match.config.count",
+                            500,
+                            "1..100000",
+                            "Maximum number of configurations that a client is told for one"
+                                    + " pattern.");
 
     private static final SettingGroup CONFIGURATIONS = new SettingGroup("Configurations");
     public static final SettingKey<Long> CONTENT_MAX =
-            CONFIGURATIONS.size(
-                    "maxContent",
-                    "10MB",
-                    "1KB..256MB",
-                    "Maximum size of the content of one configuration.");
+            CONFIGURATIONS
+                    .shared(EQUAL)
+                    .size(
+                            "maxContent",
+                            "10MB",
+                            "1KB..256MB",
+                            "Maximum size of the content of one configuration.");
     public static final SettingKey<Duration> HISTORY_RETENTION =
-            CONFIGURATIONS.duration(
-                    "nacos.config.retention.days",
-                    "30d",
-                    "1d..36500d",
-                    "Maximum age of the history of configurations.");
+            CONFIGURATIONS
+                    .shared(EQUAL)
+                    .duration(
+                            "nacos.config.retention.days",
+                            "30d",
+                            "1d..36500d",
+                            "Maximum age of the history of configurations.");
     public static final SettingKey<Integer> HISTORY_VERSIONS =
-            CONFIGURATIONS.integer(
-                    "pharos.config.history-versions",
-                    100,
-                    "1..256",
-                    "Maximum number of history entries of one configuration. Older ones are"
-                            + " removed every ten minutes.");
+            CONFIGURATIONS
+                    .shared(EQUAL)
+                    .integer(
+                            "pharos.config.history-versions",
+                            100,
+                            "1..256",
+                            "Maximum number of history entries of one configuration. Older ones are"
+                                    + " removed every ten minutes.");
     public static final SettingKey<Long> CONFIG_MEMORY =
             CONFIGURATIONS.memory(
                     "pharos.config.memory-max",
@@ -712,13 +782,15 @@ public final class SettingKeys {
                     "Maximum memory for the history of configurations, without contents; beyond"
                             + " it, the oldest entries are removed. 0 means %s of the heap.");
     public static final SettingKey<Long> HISTORY_SIZE =
-            CONFIGURATIONS.size(
-                    "pharos.config.history-size-max",
-                    "4GB",
-                    "1MB..16384GB",
-                    "Maximum disk space for the contents in the history of configurations; beyond"
-                            + " it, the oldest entries are removed. The files may temporarily"
-                            + " take twice as much.");
+            CONFIGURATIONS
+                    .shared(EQUAL)
+                    .size(
+                            "pharos.config.history-size-max",
+                            "4GB",
+                            "1MB..16384GB",
+                            "Maximum disk space for the contents in the history of configurations;"
+                                    + " beyond it, the oldest entries are removed. The files may"
+                                    + " temporarily take twice as much.");
 
     public static final SettingKey<String> ENCRYPTION_KEY_FILE =
             CONFIGURATIONS.text(
@@ -731,39 +803,44 @@ public final class SettingKeys {
                             + " encryption start.");
     private static final SettingGroup LOCKS = new SettingGroup("Locks");
     public static final SettingKey<Duration> LOCK_LEASE =
-            LOCKS.duration(
-                    "nacos.lock.default_expire_time",
-                    "30000ms",
-                    "1s..1d",
-                    "Lease of a lock for which the client names no duration. Client 3.3 renews"
-                            + " it every 10 s, so it must be well above that.");
+            LOCKS.shared(EQUAL)
+                    .duration(
+                            "nacos.lock.default_expire_time",
+                            "30000ms",
+                            "1s..1d",
+                            "Lease of a lock for which the client names no duration. Client 3.3"
+                                    + " renews it every 10 s, so it must be well above that.");
     public static final SettingKey<Duration> LOCK_LEASE_MAX =
-            LOCKS.duration(
-                    "nacos.lock.max_expire_time",
-                    "1800000ms",
-                    "1s..1d",
-                    "Longest lease of a lock.");
+            LOCKS.shared(EQUAL)
+                    .duration(
+                            "nacos.lock.max_expire_time",
+                            "1800000ms",
+                            "1s..1d",
+                            "Longest lease of a lock.");
 
     private static final SettingGroup WEBHOOKS = new SettingGroup("Webhooks");
     public static final SettingKey<String> WEBHOOK_NETWORKS =
-            WEBHOOKS.text(
-                    "pharos.webhooks.allowed-networks",
-                    AllowedNetworks.STANDARD + ",!127.0.0.0/8,!::1,!100.100.100.200,!fd00:ec2::254",
-                    new SettingType.Text(
-                            AllowedNetworks::isValid,
-                            "networks such as 10.0.0.0/8, separated by commas",
-                            true,
-                            false),
-                    "Networks that webhooks may be sent to, written like those of the registry. The"
-                            + " default excludes loopback, link-local and multicast addresses,"
-                            + " and the metadata services of clouds.");
+            WEBHOOKS.shared(GUARD)
+                    .text(
+                            "pharos.webhooks.allowed-networks",
+                            AllowedNetworks.STANDARD
+                                    + ",!127.0.0.0/8,!::1,!100.100.100.200,!fd00:ec2::254",
+                            new SettingType.Text(
+                                    AllowedNetworks::isValid,
+                                    "networks such as 10.0.0.0/8, separated by commas",
+                                    true,
+                                    false),
+                            "Networks that webhooks may be sent to, written like those of the"
+                                    + " registry. The default excludes loopback, link-local and"
+                                    + " multicast addresses, and the metadata services of clouds.");
     public static final SettingKey<Duration> WEBHOOK_SERVICE_DELAY =
-            WEBHOOKS.duration(
-                    "pharos.webhooks.service-delay",
-                    "10s",
-                    "1s..1h",
-                    "Time for which a service has had no healthy and enabled instance before"
-                            + " webhooks are told.");
+            WEBHOOKS.shared(EQUAL)
+                    .duration(
+                            "pharos.webhooks.service-delay",
+                            "10s",
+                            "1s..1h",
+                            "Time for which a service has had no healthy and enabled instance"
+                                    + " before webhooks are told.");
 
     private static final SettingGroup DURABLE_CHANGES = new SettingGroup("Durable changes");
     public static final SettingKey<Integer> LOG_QUEUE_MAX =
@@ -809,12 +886,14 @@ public final class SettingKeys {
                     "Time after which a snapshot is taken, if anything has changed.",
                     "pharos.snapshot.every");
     public static final SettingKey<Duration> ELECTION_TIMEOUT =
-            DURABLE_CHANGES.duration(
-                    "pharos.raft.election-timeout",
-                    "500ms",
-                    "100ms..60s",
-                    "Time without a message from the leader after which a node starts an"
-                            + " election.");
+            DURABLE_CHANGES
+                    .shared(EQUAL)
+                    .duration(
+                            "pharos.raft.election-timeout",
+                            "500ms",
+                            "100ms..60s",
+                            "Time without a message from the leader after which a node starts an"
+                                    + " election.");
     public static final SettingKey<Duration> ELECTION_DELAY_MAX =
             DURABLE_CHANGES.duration(
                     "pharos.raft.election-delay-max",
@@ -826,18 +905,20 @@ public final class SettingKeys {
 
     private static final SettingGroup HTTP = new SettingGroup("HTTP");
     public static final SettingKey<Long> HTTP_HEAD_MAX =
-            HTTP.size(
-                    "pharos.http.head-max",
-                    "512KB",
-                    "8KB..4MB",
-                    "Maximum size of the request line, and of all headers.");
+            HTTP.shared(EQUAL)
+                    .size(
+                            "pharos.http.head-max",
+                            "512KB",
+                            "8KB..4MB",
+                            "Maximum size of the request line, and of all headers.");
     public static final SettingKey<Long> HTTP_BODY_MAX =
-            HTTP.size(
-                    "pharos.http.body-max",
-                    "33MB",
-                    "64KB..1GB",
-                    "Maximum size of a request body. Percent-encoding can triple the size of a"
-                            + " content.");
+            HTTP.shared(EQUAL)
+                    .size(
+                            "pharos.http.body-max",
+                            "33MB",
+                            "64KB..1GB",
+                            "Maximum size of a request body. Percent-encoding can triple the size"
+                                    + " of a content.");
     public static final SettingKey<Long> HTTP_INBOUND_MAX =
             HTTP.memory(
                     "pharos.http.inbound-max",
@@ -899,12 +980,13 @@ public final class SettingKeys {
                     "1..10000",
                     "Maximum number of concurrent requests that may block.");
     public static final SettingKey<String> HTTP_ORIGINS =
-            HTTP.text(
-                    "pharos.http.origins",
-                    "*",
-                    ANY_OR_EMPTY,
-                    "Origins whose web pages may read responses in a browser (CORS), separated by"
-                            + " commas; * allows all, empty allows none.");
+            HTTP.shared(GUARD)
+                    .text(
+                            "pharos.http.origins",
+                            "*",
+                            ANY_OR_EMPTY,
+                            "Origins whose web pages may read responses in a browser (CORS),"
+                                    + " separated by commas; * allows all, empty allows none.");
     public static final SettingKey<Boolean> HTTP_ACCESS_LOG =
             HTTP.flag(
                     "pharos.http.access-log",
@@ -920,22 +1002,25 @@ public final class SettingKeys {
                     "Endpoints below /actuator, separated by commas: prometheus serves the"
                             + " metrics of this node, * serves all. health is always served.");
     public static final SettingKey<Boolean> PROMETHEUS_DISCOVERY =
-            HTTP.flag(
-                    "nacos.prometheus.metrics.enabled",
-                    false,
-                    "Serves the instances at /prometheus, for the HTTP service discovery of"
-                            + " Prometheus. Where clients need a login, it takes HTTP Basic.");
+            HTTP.shared(GUARD)
+                    .flag(
+                            "nacos.prometheus.metrics.enabled",
+                            false,
+                            "Serves the instances at /prometheus, for the HTTP service discovery of"
+                                + " Prometheus. Where clients need a login, it takes HTTP Basic.");
 
     private static final SettingGroup GRPC = new SettingGroup("gRPC");
     public static final SettingKey<Long> GRPC_MESSAGE_MAX =
-            GRPC.size(
-                    "nacos.remote.server.grpc.sdk.max-inbound-message-size",
-                    "10MB",
-                    "64KB..1GB",
-                    "Maximum size of a message from a gRPC client. Above 10MB, the node may also"
-                            + " send messages of this size, so clients must accept them (their"
-                            + " setting nacos.remote.client.grpc.maxinbound.message.size).",
-                    "nacos.remote.server.grpc.maxinbound.message.size");
+            GRPC.shared(EQUAL)
+                    .size(
+                            "nacos.remote.server.grpc.sdk.max-inbound-message-size",
+                            "10MB",
+                            "64KB..1GB",
+                            "Maximum size of a message from a gRPC client. Above 10MB, the node may"
+                                + " also send messages of this size, so clients must accept them"
+                                + " (their setting"
+                                + " nacos.remote.client.grpc.maxinbound.message.size).",
+                            "nacos.remote.server.grpc.maxinbound.message.size");
     public static final SettingKey<Integer> GRPC_CALLS_MAX =
             GRPC.integer(
                     "pharos.grpc.calls-max",

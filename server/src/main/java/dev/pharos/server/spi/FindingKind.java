@@ -319,6 +319,14 @@ public enum FindingKind {
             "请在防火墙和容器中与 HTTP 端口一起开放此端口，并让代理以 TCP 方式转发（deploy/nginx.conf）"),
 
     // Security.
+    MEMBER_GRPC_UNREACHABLE(
+            "member-grpc-unreachable",
+            "the gRPC port {port} of {place} cannot be reached from {members}. Clients of Nacos"
+                    + " 2 and 3 need that port",
+            "从 {members} 无法连接 {place} 的 gRPC 端口 {port}。Nacos 2 和 3 的客户端需要该端口",
+            "open port {port} in the firewall of {place}, or publish it from its container, for"
+                    + " clients and for the other members",
+            "请在 {place} 的防火墙中对客户端和其他成员开放端口 {port}，或从其容器中发布该端口"),
     CERTIFICATE_NOT_YET_VALID(
             "certificate-expires",
             "the certificate is not valid before {time}",
@@ -426,6 +434,27 @@ public enum FindingKind {
             "请修复 {place} 指定的文件；已读取的密钥在节点停止前仍可使用"),
 
     // The database.
+    STORE_NOT_SHARED(
+            "store-differs",
+            "{place} is configured for {own}, but the cluster keeps its configurations in"
+                    + " {cluster}. That node is not ready, and serves no configurations",
+            "{place} 配置的存储是{own}，而集群的配置保存在{cluster}。该节点未就绪，不提供任何配置",
+            "give {place} the database settings of the other members, and restart it",
+            "请为 {place} 设置与其他成员相同的数据库配置，然后重启它"),
+    STORES_SPLIT(
+            "store-differs",
+            "{place} serves configurations from {theirs}, and {node} serves them from {ours}."
+                    + " Clients get different answers from the two nodes",
+            "{place} 的配置来自{theirs}，而 {node} 的配置来自{ours}。客户端从这两个节点得到的结果不同",
+            "give all members the same database settings, and restart the ones that you changed",
+            "请为所有成员设置相同的数据库配置，并重启修改过的成员"),
+    STORE_MOVE_UNFINISHED(
+            "store-move-unfinished",
+            "the cluster is moving into a database, and these members still use the data folder:"
+                    + " {nodes}. The two groups do not see each other's changes",
+            "集群正在迁入数据库，以下成员仍在使用数据目录：{nodes}。两组节点看不到对方的修改",
+            "add the database to the settings of these members, and restart them one by one",
+            "请在这些成员的设置中加入数据库，并逐个重启"),
     STORE_NOT_SWITCHED(
             "store-not-used",
             "it names a database, but this node has run on its data folder, and stays there",
@@ -519,6 +548,18 @@ public enum FindingKind {
             "这些版本以可导入的 zip 文件保存在数据目录的 set-aside 中；此提示一天后消失，日志中仍有记录"),
 
     // The node and its machine.
+    SETTING_DIFFERS(
+            "setting-differs",
+            "{place} must be equal on all members, but it has {values}",
+            "{place} 必须在所有成员上一致，但目前：{values}",
+            "set the same value on all members, and restart the ones that you changed",
+            "请在所有成员上设置相同的值，并重启修改过的成员"),
+    SECURITY_DIFFERS(
+            "security-differs",
+            "{place} has {values}. One member may allow what the other members refuse",
+            "{place} 不一致：{values}。某个成员可能允许其他成员拒绝的访问",
+            "set the same value on all members now, and restart the ones that you changed",
+            "请立即在所有成员上设置相同的值，并重启修改过的成员"),
     SETTINGS_UNUSABLE(
             "settings-unusable",
             "{reason}",
@@ -712,6 +753,11 @@ public enum FindingKind {
 
     public String code() {
         return code;
+    }
+
+    /** Returns whether the cluster is open to callers that it is meant to refuse. */
+    public boolean isUrgent() {
+        return this == SECURITY_DIFFERS;
     }
 
     /** Returns whether both kinds say that a listed node is not reached, for whatever reason. */

@@ -25,7 +25,8 @@ public interface PeerLink {
         DATABASE_CHANGE(6),
         INSTANCE_RECORDS(7),
         MEMBER_LOOKUP(8),
-        LEADER_TRANSFER(9);
+        LEADER_TRANSFER(9),
+        SETTINGS(10);
 
         private final int number;
 

@@ -101,7 +101,7 @@ public final class ConfigStateMachine implements ConfigReplica {
         catchUp = status;
     }
 
-    CatchUpStatus catchUpStatus() {
+    public CatchUpStatus catchUpStatus() {
         return catchUp;
     }
 

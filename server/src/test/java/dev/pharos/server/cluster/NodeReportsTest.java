@@ -96,13 +96,15 @@ final class NodeReportsTest {
     void readsReportsOfEarlierVersions() {
         StateMemoryLimits memory = new StateMemoryLimits(1, 2, 3);
         byte[] now = report(Optional.of(memory)).encode();
-        byte[] withoutTime = Arrays.copyOf(now, now.length - 1);
+        byte[] withoutDetails = Arrays.copyOf(now, now.length - 1);
+        byte[] withoutTime = Arrays.copyOf(withoutDetails, withoutDetails.length - 1);
         int troubleBytes = 2 * Integer.BYTES + "NONE".length();
         byte[] withoutTrouble = Arrays.copyOf(withoutTime, withoutTime.length - troubleBytes);
         byte[] withoutLevel = Arrays.copyOf(withoutTrouble, withoutTrouble.length - Integer.BYTES);
         byte[] first = Arrays.copyOf(withoutLevel, withoutLevel.length - 3 * Long.BYTES - 1);
 
         assertThat(NodeReport.decode(now)).isEqualTo(report(Optional.of(memory)));
+        assertThat(NodeReport.decode(withoutDetails)).isEqualTo(report(Optional.of(memory)));
         assertThat(NodeReport.decode(withoutTime).sentAtMillis()).isEmpty();
         assertThat(NodeReport.decode(withoutTrouble)).isEqualTo(report(Optional.of(memory)));
         assertThat(NodeReport.decode(withoutLevel).memory()).contains(memory);

@@ -38,6 +38,10 @@ final class SettingsText {
             The tables below have all settings, most of them for tuning. They are generated from
             `dev.pharos.server.settings.SettingKeys`.
 
+            A setting that is marked *equal* must have the same value on all members of a cluster.
+            The members [compare these settings](cluster.md#members-must-agree), and report a
+            difference as a finding. The finding is *urgent* if the setting controls access.
+
             ## Sources
             A node reads settings from these sources; later ones override earlier ones:
 
@@ -176,14 +180,26 @@ final class SettingsText {
     private static String table(List<SettingKey<?>> keys) {
         StringBuilder text =
                 new StringBuilder(
-                        "| key | default | accepted | description |\n|---|---|---|---|\n");
+"""
+| key | default | accepted | in a cluster | description |
+|---|---|---|---|---|
+""");
         for (SettingKey<?> key : keys) {
             String standard = key.formattedDefault();
             text.append("| `").append(key.name()).append("` | ");
             text.append(standard.isEmpty() ? "(empty)" : "`" + standard + "`").append(" | ");
-            text.append(key.type().bound()).append(" | ").append(key.description()).append(" |\n");
+            text.append(key.type().bound()).append(" | ").append(mark(key)).append(" | ");
+            text.append(key.description()).append(" |\n");
         }
         return text.toString();
+    }
+
+    private static String mark(SettingKey<?> key) {
+        return switch (key.agreement()) {
+            case FREE -> "";
+            case EQUAL, HANDSHAKE -> "equal";
+            case GUARD -> "equal, urgent";
+        };
     }
 
     /** Returns {@code conf/application.properties}. */

@@ -111,6 +111,10 @@ public final class NodeCluster implements AutoCloseable {
             Awaitility.await(node.address() + " is a member")
                     .atMost(TIMEOUT)
                     .until(() -> curl.isInClusterOf(nodes.size()));
+            // A new member opens its database only after another member has confirmed it.
+            Awaitility.await(node.address() + " accepts durable writes")
+                    .atMost(TIMEOUT)
+                    .until(() -> !curl.send("GET", "/v1/cs/health").body().startsWith("DOWN"));
         }
     }
 

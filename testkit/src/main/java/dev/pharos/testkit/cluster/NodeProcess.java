@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -37,7 +38,7 @@ public final class NodeProcess implements TestNode {
 
     private final Path folder;
     private final Site site;
-    private final List<String> options;
+    private List<String> options;
     private ServerBuild build;
     private Process process;
     private int logBefore;
@@ -62,7 +63,7 @@ public final class NodeProcess implements TestNode {
         this.build = build;
         this.folder = folder.toAbsolutePath();
         this.site = site;
-        this.options = options;
+        this.options = List.copyOf(options);
         this.process = launch();
     }
 
@@ -199,6 +200,12 @@ public final class NodeProcess implements TestNode {
     /** Like {@link #restart}, with another build of the server, as in an upgrade. */
     public void restartWith(ServerBuild build) {
         this.build = build;
+        restart();
+    }
+
+    /** Like {@link #restart}, with these options after the earlier ones, which they override. */
+    public void restartWithOptions(String... further) {
+        options = Stream.concat(options.stream(), Stream.of(further)).toList();
         restart();
     }
 

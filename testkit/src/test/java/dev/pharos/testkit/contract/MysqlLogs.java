@@ -5,6 +5,7 @@ import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.server.bootstrap.storage.ChangeLogCodec;
 import dev.pharos.server.diagnosis.FindingRegistry;
+import dev.pharos.server.spi.ClusterStore;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.CommitHandler;
 import dev.pharos.server.spi.ConfigReplica;
@@ -42,7 +43,8 @@ final class MysqlLogs {
                                 new NoState(),
                                 new ChangeLogCodec(),
                                 Optional.empty(),
-                                new FindingRegistry()));
+                                new FindingRegistry(),
+                                ClusterStore.STANDALONE));
         CommandLog services =
                 CommandLogContract.Kind.RAFT.start(runtime, handler, folder.resolve("raft"));
         CommandLog log = new RoutingCommandLog(services, configs);

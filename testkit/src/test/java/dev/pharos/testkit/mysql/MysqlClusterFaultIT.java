@@ -64,10 +64,18 @@ final class MysqlClusterFaultIT {
                 }
                 awaitAll(nodes.get(2));
 
-                // A new data folder does not say which namespaces are protected.
+                // A new data folder does not say which database the cluster uses.
                 nodes.get(2).kill();
                 Folders.emptied(nodes.get(2).folder().resolve("data"));
                 nodes.get(2).restart();
+                try (Curl curl = new Curl(nodes.get(2).address())) {
+                    assertThat(curl.send("GET", CONFIGS, "dataId", "d0", "group", "g").statusCode())
+                            .isEqualTo(503);
+                }
+
+                // One member confirms the database, but only a majority knows the protected
+                // namespaces.
+                nodes.get(0).restart();
                 awaitAll(nodes.get(2));
                 try (Curl curl = new Curl(nodes.get(2).address())) {
                     assertThat(
@@ -78,7 +86,6 @@ final class MysqlClusterFaultIT {
                             .isEqualTo(503);
                 }
                 nodes.get(2).kill();
-                nodes.get(0).restart();
                 publish(nodes.get(0), "d0", "from 0");
 
                 server.kill();

@@ -19,6 +19,7 @@ import dev.pharos.server.bootstrap.storage.ChangeLogCodec;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.spi.ClusterStore;
 import dev.pharos.server.spi.CommitHandler;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.StageFailures;
@@ -70,7 +71,12 @@ final class StorageNode implements AutoCloseable {
                         runtime,
                         settings,
                         new MysqlLog.Dependencies(
-                                handler, configs, new ChangeLogCodec(), copy, findings));
+                                handler,
+                                configs,
+                                new ChangeLogCodec(),
+                                copy,
+                                findings,
+                                ClusterStore.STANDALONE));
         configs.setCatchUpStatus(log);
         try {
             log.takeOver(former, _ -> Optional.empty(), ConflictPolicy.STOP);

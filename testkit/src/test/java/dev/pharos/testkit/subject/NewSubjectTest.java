@@ -232,6 +232,7 @@ final class NewSubjectTest {
                 Optional.empty(),
                 new FindingRegistry(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 }

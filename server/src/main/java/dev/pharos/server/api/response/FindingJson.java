@@ -14,6 +14,9 @@ public final class FindingJson {
                 .text("place", finding.place())
                 .text("cause", finding.cause())
                 .text("remedy", finding.remedy());
+        if (finding.kind().isUrgent()) {
+            json.flag("urgent", true);
+        }
         finding.since()
                 .ifPresent(
                         time ->

@@ -9,10 +9,13 @@ import dev.pharos.server.cluster.ClusterClients;
 import dev.pharos.server.cluster.ClusterMembership;
 import dev.pharos.server.cluster.ClusterStateFile;
 import dev.pharos.server.cluster.ConsensusGroup;
+import dev.pharos.server.cluster.MemberAgreement;
 import dev.pharos.server.cluster.NoLeaderReason;
 import dev.pharos.server.cluster.SeedList;
 import dev.pharos.server.cluster.SeedListReader;
 import dev.pharos.server.cluster.SeedListWatcher;
+import dev.pharos.server.cluster.SharedSetting;
+import dev.pharos.server.cluster.StoreAgreement;
 import dev.pharos.server.cluster.TroubleHandler;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
@@ -57,16 +60,27 @@ public final class ClusterRuntime implements AutoCloseable {
     private final Handshake self;
     private final FindingWatch watch;
     private final NodeIncarnation incarnation;
+    private final StoreAgreement store;
+    private final MemberAgreement agreement;
+
+    /**
+     * What this node compares with the other members.
+     *
+     * @param memory memory limits of this node, and those assumed for older nodes
+     */
+    public record Compared(
+            ClusterMembership.Memory memory, StoreAgreement store, List<SharedSetting> settings) {}
 
     private ClusterRuntime(
             NodeRuntime runtime,
             MembershipPlan plan,
             Path stateFile,
             NodeId id,
-            ClusterMembership.Memory memory,
+            Compared compared,
             Findings findings)
             throws IOException {
         this.findings = findings;
+        this.store = compared.store();
         this.seedWatcher = SeedListWatcher.open(runtime, plan.lists(), ClusterRuntime::addresses);
         PeerBinding binding = PeerBinding.of(plan, seedWatcher.current().seeds(), plan.announced());
         this.self =
@@ -101,8 +115,10 @@ public final class ClusterRuntime implements AutoCloseable {
                                 seedWatcher,
                                 state,
                                 () -> onFormed(plan, secretFile),
-                                memory),
+                                compared.memory()),
                         ClusterMembership.Timing.standard(plan.portOffset()));
+        this.agreement =
+                new MemberAgreement(runtime, membership, store, compared.settings(), findings);
         this.watch = ClusterCheck.watch(runtime, membership, seedWatcher, findings);
         LOG.info(
                 "node={} at={} peers={} list={} source=\"{}\"",
@@ -161,7 +177,6 @@ public final class ClusterRuntime implements AutoCloseable {
      *
      * @param stateFile file with the persistent cluster state of this node
      * @param id id of this node
-     * @param memory memory limits of this node, and those assumed for older nodes
      * @param findings receives what is wrong with the cluster
      * @throws IOException when the list of nodes, the file or the port cannot be used
      */
@@ -170,10 +185,10 @@ public final class ClusterRuntime implements AutoCloseable {
             MembershipPlan plan,
             Path stateFile,
             NodeId id,
-            ClusterMembership.Memory memory,
+            Compared compared,
             Findings findings)
             throws IOException {
-        return new ClusterRuntime(runtime, plan, stateFile, id, memory, findings);
+        return new ClusterRuntime(runtime, plan, stateFile, id, compared, findings);
     }
 
     /**
@@ -293,6 +308,16 @@ public final class ClusterRuntime implements AutoCloseable {
         return TroubleHandler.start(runtime, membership, sources);
     }
 
+    /** Returns whether this node's store of configurations is the cluster's store. */
+    public StoreAgreement store() {
+        return store;
+    }
+
+    /** Tells the other members whether this node's ports for clients are open. */
+    public void setServing(boolean isOpen) {
+        agreement.setServing(isOpen);
+    }
+
     /** Returns the membership of this node. */
     public ClusterMembership membership() {
         return membership;
@@ -326,6 +351,7 @@ public final class ClusterRuntime implements AutoCloseable {
     @Override
     public void close() {
         watch.close();
+        agreement.close();
         membership.close();
         connections.close();
         if (tls.isPresent()) {

@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.storage;
 
+import dev.pharos.server.cluster.StoreAgreement;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.metrics.PushMeter;
@@ -10,6 +11,7 @@ import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.ClusterStore;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NacosAccounts;
 import dev.pharos.server.spi.NamedRefusals;
@@ -55,6 +57,7 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
      * @param findings receives what an operator should know about the database
      * @param hints messages about changes; absent if there are no other nodes
      * @param node address of this node; absent if there are no other nodes
+     * @param agreement whether the database is the cluster's store; absent on a standalone node
      */
     public record Options(
             MysqlSettings mysql,
@@ -66,7 +69,8 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
             Optional<PendingRestore> restore,
             Findings findings,
             Optional<ChangeHints> hints,
-            Optional<NodeAddress> node) {}
+            Optional<NodeAddress> node,
+            Optional<StoreAgreement> agreement) {}
 
     /** Opens the storage in the data folder, and the history in the database. */
     public static MysqlStorage open(DurableStorage.Factory disk, Options options)
@@ -143,10 +147,14 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
             } else {
                 started = Optional.of(disk.start(runtime, ofFolder, meter));
                 configs.awaitState();
-                configs.takeOver(
-                        configsOfFolder.snapshot().toCompletableFuture().join(),
-                        disk.historyStore()::load,
-                        options.policy());
+                if (options.agreement().map(StoreAgreement::needsImport).orElse(true)) {
+                    configs.takeOver(
+                            configsOfFolder.snapshot().toCompletableFuture().join(),
+                            disk.historyStore()::load,
+                            options.policy());
+                } else {
+                    configs.keepCopy();
+                }
             }
         } catch (IOException e) {
             configs.close();
@@ -185,7 +193,10 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
                                 Optional.of(
                                         new ConfigCopyFile(
                                                 options.configCopy(), options.commonAccounts())),
-                                options.findings()));
+                                options.findings(),
+                                options.agreement()
+                                        .map(ClusterStore.class::cast)
+                                        .orElse(ClusterStore.STANDALONE)));
         options.hints().ifPresent(configs::exchange);
         return configs;
     }

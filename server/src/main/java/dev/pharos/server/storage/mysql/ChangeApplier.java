@@ -3,6 +3,7 @@ package dev.pharos.server.storage.mysql;
 import dev.pharos.core.config.CommitStamp;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.config.ConfigState;
+import dev.pharos.server.spi.ClusterStore;
 import dev.pharos.server.spi.CommitHandler;
 import dev.pharos.server.spi.NodeRuntime;
 import java.io.IOException;
@@ -46,7 +47,7 @@ final class ChangeApplier {
     private long nextReloadNanos;
     private volatile int loads;
     private Optional<Tables> tables = Optional.empty();
-    private ChangeLog.Position applied = new ChangeLog.Position(-1, Optional.empty());
+    private volatile ChangeLog.Position applied = new ChangeLog.Position(-1, Optional.empty());
 
     /**
      * A committed change.
@@ -192,10 +193,10 @@ final class ChangeApplier {
         settled = settled.isDone() ? latest : CompletableFuture.allOf(settled, latest);
         if (!SubmissionQueue.isLocal(one.change().command())) {
             recent.add(one.change());
+            applied =
+                    new ChangeLog.Position(
+                            one.change().stamp().revision(), Optional.of(one.change().operation()));
         }
-        applied =
-                new ChangeLog.Position(
-                        one.change().stamp().revision(), Optional.of(one.change().operation()));
         var _ =
                 latest.whenComplete(
                         (outcome, failure) -> {
@@ -213,13 +214,11 @@ final class ChangeApplier {
         CommitStamp stamp =
                 new CommitStamp(
                         applied.revision(), 0, CommitStamp.NO_ROW, one.command().atMillis());
-        ChangeLog.Position before = applied;
         apply(
                 List.of(
                         new Committed(
                                 new ChangeLog.Change(one.operation(), one.command(), stamp),
                                 one.reply())));
-        applied = before;
     }
 
     /** Completes when all commands passed on so far are applied. */
@@ -319,6 +318,12 @@ final class ChangeApplier {
     /** Returns whether the database was read. Thread: any. */
     boolean isCurrent() {
         return loads > 0;
+    }
+
+    /** Returns the change that was applied last. Thread: any; never blocks. */
+    ClusterStore.Position position() {
+        ChangeLog.Position last = applied;
+        return new ClusterStore.Position(guard.knownId(), last.revision(), last.operation());
     }
 
     /** Returns how often all tables were read. Thread: any. */

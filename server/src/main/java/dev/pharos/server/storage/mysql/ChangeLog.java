@@ -230,7 +230,14 @@ final class ChangeLog {
 
     /** Fails: if the database is read-only. */
     static void requireWritable(Session session) throws SQLException {
-        requireWritable(session.query("SELECT " + IS_WRITABLE, row -> row.number(1)).getFirst());
+        if (!isWritable(session)) {
+            throw SqlFailures.readOnly();
+        }
+    }
+
+    /** Returns whether the server is not set to read-only. */
+    static boolean isWritable(Session session) throws SQLException {
+        return session.query("SELECT " + IS_WRITABLE, row -> row.number(1)).getFirst() != 0;
     }
 
     /** An administrator could write to a replica, which its master would never hear of. */

@@ -1,8 +1,11 @@
 package dev.pharos.server.storage.mysql;
 
+import dev.pharos.core.model.Fault;
+import dev.pharos.server.spi.ClusterStore;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Opens connections to the database. If it has several addresses, the next one is tried after a
@@ -18,14 +21,25 @@ final class Connector {
                     + " innodb_lock_wait_timeout = 2, lock_wait_timeout = 2, wait_timeout = 5";
 
     private final List<DatabaseAddress> addresses;
+    private final ClusterStore cluster;
     private volatile int current;
 
     Connector(List<MysqlSettings.Database> databases) {
+        this(databases, ClusterStore.STANDALONE);
+    }
+
+    /** Creates a connector that refuses to connect unless the database is the cluster's store. */
+    Connector(List<MysqlSettings.Database> databases, ClusterStore cluster) {
+        this.cluster = cluster;
         this.addresses = databases.stream().map(DatabaseAddress::new).toList();
     }
 
     /** Opens a connection with a transaction, which calls {@code progress} after each answer. */
     Session open(Runnable progress) throws SQLException {
+        Optional<Fault.Unavailable> refusal = cluster.refusal();
+        if (refusal.isPresent()) {
+            throw new ReloadRefusedException(refusal.get().message(), refusal.get().remedy());
+        }
         DatabaseAddress address = addresses.get(current);
         Connection connection = address.connect();
         Session session = new Session(connection, address.zone(), progress);

@@ -39,6 +39,10 @@ final class LocalCopyWriter implements AutoCloseable {
         this.applier = applier;
     }
 
+    boolean hasStarted() {
+        return hasStarted;
+    }
+
     boolean exists() {
         return file.isPresent() && file.get().exists();
     }

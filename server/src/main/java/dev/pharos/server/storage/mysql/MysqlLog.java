@@ -8,6 +8,7 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.CatchUpStatus;
+import dev.pharos.server.spi.ClusterStore;
 import dev.pharos.server.spi.CommitHandler;
 import dev.pharos.server.spi.ConfigReplica;
 import dev.pharos.server.spi.ContentStore;
@@ -82,6 +83,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
     private final SubmissionQueue queue;
     private final ChangeLog changes;
     private final ReloadGuard guard;
+    private final ClusterStoreCheck storeCheck;
     private final ChangeApplier applier;
     private final DatabaseRecovery recovery;
     private final GroupWriter writer;
@@ -110,19 +112,21 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
      * @param copy copy on the disk; absent: the node has no configurations while the database is
      *     away at its start
      * @param findings receives trouble with the database, and changes that it has lost
+     * @param cluster decides whether the database is the cluster's store
      */
     public record Dependencies(
             CommitHandler handler,
             ConfigReplica replica,
             CommandCodec codec,
             Optional<LocalCopy> copy,
-            Findings findings) {}
+            Findings findings,
+            ClusterStore cluster) {}
 
     private MysqlLog(NodeRuntime runtime, MysqlSettings settings, Dependencies dependencies) {
         this.runtime = runtime;
         this.dependencies = dependencies;
         this.connector = new Connector(settings.databases());
-        this.writable = new Connector(settings.databases());
+        this.writable = new Connector(settings.databases(), dependencies.cluster());
         this.status = new DatabaseStatus(runtime);
         this.queue = new SubmissionQueue(settings.waitingMax(), settings.waitingBytesMax());
         this.changes = new ChangeLog(dependencies.codec());
@@ -132,7 +136,12 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         this.applier = new ChangeApplier(runtime, dependencies, changes, guard);
         this.recovery =
                 new DatabaseRecovery(
-                        new Connector(settings.databases()), changes, applier, guard, this);
+                        new Connector(settings.databases(), dependencies.cluster()),
+                        changes,
+                        applier,
+                        guard,
+                        this);
+        this.storeCheck = new ClusterStoreCheck(runtime, dependencies.cluster(), changes, guard);
         this.writer = new GroupWriter(applier, changes, status);
         this.scanner =
                 new ExternalChangeScanner(runtime, writable, this, dependencies.replica(), changes);
@@ -172,6 +181,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
     public static MysqlLog open(
             NodeRuntime runtime, MysqlSettings settings, Dependencies dependencies) {
         MysqlLog log = new MysqlLog(runtime, settings, dependencies);
+        dependencies.cluster().watch(log::progress);
         // Not a virtual thread: each of the many short waits for the database would cost two more
         // switches of threads.
         runtime.loop("database").execute(log::run);
@@ -280,6 +290,14 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
             throws IOException {
         boolean isEmpty = former.views().isEmpty() && former.namespaces().isEmpty();
         if (!copy.exists() && !isEmpty) {
+            if (!applier.isCurrent()) { // the import would take the database for empty
+                throw new IOException(
+                        "the data folder has "
+                                + former.views().size()
+                                + " configurations that must be copied into the database first, and"
+                                + " "
+                                + refusal().map(Fault::message).orElse("it has not been read yet"));
+            }
             new DataFolderImport(former, bodies, policy)
                     .copyTo(this, writable, dependencies.replica(), changes);
         }
@@ -304,6 +322,12 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         writer.refuseUnsent(STOPPING);
         writer.giveUp(Duration.ZERO, runtime.nanos());
         copy.close();
+    }
+
+    private ClusterStore.Progress progress() {
+        boolean isLoaded = applier.isCurrent() && copy.hasStarted();
+        return new ClusterStore.Progress(
+                applier.position(), isLoaded, applier.isCurrent() && !status.hasFailed());
     }
 
     /** Refuses what waits. */
@@ -334,6 +358,9 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         Map<String, Exception> reasons = new TreeMap<>(); // by address
         int failures = 0; // in a row
         dependencies.copy().ifPresent(applier::readCopy);
+        while (!closed && !dependencies.cluster().canDecide()) {
+            pause(WATCH);
+        }
         while (!closed) {
             status.begins();
             try (Session session = connector.open(status::asks)) {
@@ -409,6 +436,9 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
 
     private void open(Session session) throws SQLException, IOException {
         TableColumns columns = TableColumns.read(session);
+        if (columns.lack().isEmpty()) {
+            storeCheck.require(session, columns);
+        }
         requireTables(session, columns);
         SchemaMigrations.create(session, columns);
         session.commit();
@@ -456,6 +486,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         }
         long hinted = hintsReceived.get();
         status.begins();
+        storeCheck.repeatIfDue(session, applier.position());
         barriers.begin();
         List<Submission> group = queue.take();
         if (group.stream().allMatch(one -> SubmissionQueue.isLocal(one.command()))) {

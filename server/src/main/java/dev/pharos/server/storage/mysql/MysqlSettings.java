@@ -24,6 +24,11 @@ public record MysqlSettings(
         Duration poll) {
     private static final Duration POLL = Duration.ofMillis(250);
 
+    /** Returns the host, port and database of a URL, without parameters that may be secret. */
+    public static String placeOf(String url) {
+        return url.strip().replaceFirst("(?s)[?;].*", "").replaceFirst("(?s)^.*(//|@)", "");
+    }
+
     /** URL and account. */
     public record Database(String url, String user, String password) {
         @Override

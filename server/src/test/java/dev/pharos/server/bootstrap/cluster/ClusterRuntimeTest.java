@@ -9,6 +9,8 @@ import dev.pharos.core.replication.NodeIncarnation;
 import dev.pharos.server.bootstrap.ReservedPorts;
 import dev.pharos.server.bootstrap.SystemRuntime;
 import dev.pharos.server.cluster.ClusterMembership;
+import dev.pharos.server.cluster.StoreAgreement;
+import dev.pharos.server.cluster.StoreMark;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
@@ -103,7 +105,10 @@ final class ClusterRuntimeTest {
                 plan,
                 folder.resolve("cluster"),
                 SELF,
-                ClusterMembership.Memory.UNLIMITED,
+                new ClusterRuntime.Compared(
+                        ClusterMembership.Memory.UNLIMITED,
+                        new StoreAgreement(runtime, StoreMark.FOLDER, StoreMark.NONE, _ -> {}),
+                        List.of()),
                 findings);
     }
 }

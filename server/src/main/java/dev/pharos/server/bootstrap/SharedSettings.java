@@ -1,0 +1,40 @@
+package dev.pharos.server.bootstrap;
+
+import dev.pharos.server.cluster.SharedSetting;
+import dev.pharos.server.settings.Agreement;
+import dev.pharos.server.settings.SettingKey;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
+import java.util.List;
+
+/** Selects the settings that the members of a cluster compare. */
+final class SharedSettings {
+    private SharedSettings() {}
+
+    static List<SharedSetting> of(Settings settings) {
+        // An empty server.ssl.enabled depends on the certificate, so its effect is compared.
+        Settings effective =
+                settings.with(
+                        SettingKeys.HTTP_TLS, String.valueOf(new TlsPorts(settings).isHttpOn()));
+        return SettingKeys.all().stream()
+                .filter(key -> List.of(Agreement.EQUAL, Agreement.GUARD).contains(key.agreement()))
+                .map(key -> of(key, effective))
+                .toList();
+    }
+
+    private static <T> SharedSetting of(SettingKey<T> key, Settings settings) {
+        String value = key.shown(settings.of(key));
+        boolean guardsAccess = key.agreement() == Agreement.GUARD;
+        if (key.isSecret()) {
+            return new SharedSetting(key.name(), value, SharedSetting.Secrecy.SECRET, guardsAccess);
+        }
+        // A text may name servers, networks or groups, which callers without a login must not see.
+        return new SharedSetting(
+                key.name(),
+                value.replaceAll("\\s*,\\s*", ","),
+                key.standard() instanceof String
+                        ? SharedSetting.Secrecy.MEMBERS
+                        : SharedSetting.Secrecy.PUBLIC,
+                guardsAccess);
+    }
+}

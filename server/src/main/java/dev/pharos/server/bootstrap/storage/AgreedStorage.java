@@ -1,0 +1,109 @@
+package dev.pharos.server.bootstrap.storage;
+
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
+import dev.pharos.core.config.ConfigCommand;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
+import dev.pharos.server.cluster.codec.Subjects;
+import dev.pharos.server.metrics.LogMeter;
+import dev.pharos.server.spi.CatchUpStatus;
+import dev.pharos.server.spi.CommandLog;
+import dev.pharos.server.spi.ConfigHistoryStore;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.state.StateMachines;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * The storage of a cluster's member. It refuses reads, writes and backups of configurations unless
+ * the member's store is the cluster's store. Services and accounts are in the replicated log with
+ * either store, so they go on.
+ */
+public record AgreedStorage(DurableStorage storage, ClusterRuntime cluster)
+        implements DurableStorage {
+    @Override
+    public ConfigHistoryStore historyStore() {
+        return storage.historyStore();
+    }
+
+    @Override
+    public Subjects subjects() {
+        return storage.subjects();
+    }
+
+    @Override
+    public DurableLog start(NodeRuntime runtime, StateMachines state, LogMeter meter)
+            throws IOException {
+        DurableLog log = storage.start(runtime, state, meter);
+        CatchUpStatus status = state.configs().catchUpStatus();
+        state.configs()
+                .setCatchUpStatus(
+                        CatchUpStatus.of(
+                                () -> mismatch().or(status::staleReason).or(this::refusal),
+                                () -> mismatch().or(status::incompleteReason).or(this::refusal)));
+        return new DurableLog(
+                new GuardedLog(log.commands(), this::refusal, Optional::empty),
+                new GuardedLog(log.configs(), this::refusal, this::refusal),
+                log.services(),
+                () -> unless(refusal(), log.backups()::take),
+                log.raft(),
+                log.health(),
+                log.status(),
+                () -> mismatch().or(log.refusal()),
+                log.servicesRefusal(),
+                log.accounts(),
+                log.database(),
+                log.contents());
+    }
+
+    private Optional<Fault> mismatch() {
+        return cluster.store().mismatch().map(Fault.class::cast);
+    }
+
+    /**
+     * Also refuses a data folder that no member has confirmed yet. The MySQL storage does that
+     * itself, and serves its copy meanwhile.
+     */
+    private Optional<Fault> refusal() {
+        if (!cluster.store().isFolder() || mismatch().isPresent()) {
+            return mismatch();
+        }
+        // Without a leader, the reason for that tells the operator more.
+        return cluster.store().refusal().map(own -> cluster.view().now().refusal().orElse(own));
+    }
+
+    private static <T> CompletionStage<T> unless(
+            Optional<Fault> refusal, Supplier<CompletionStage<T>> action) {
+        return refusal.isPresent()
+                ? CompletableFuture.failedStage(new FaultException(refusal.get()))
+                : action.get();
+    }
+
+    private record GuardedLog(
+            CommandLog log,
+            Supplier<Optional<Fault>> configRefusal,
+            Supplier<Optional<Fault>> barrierRefusal)
+            implements CommandLog {
+        @Override
+        public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
+            return (Command<?>) command instanceof ConfigCommand
+                    ? unless(configRefusal.get(), () -> log.append(command))
+                    : log.append(command);
+        }
+
+        @Override
+        public CompletionStage<Void> barrier() {
+            return unless(barrierRefusal.get(), log::barrier);
+        }
+
+        @Override
+        public void close() {
+            log.close();
+        }
+    }
+}

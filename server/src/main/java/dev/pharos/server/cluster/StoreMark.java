@@ -1,0 +1,51 @@
+package dev.pharos.server.cluster;
+
+/**
+ * The store of configurations that a member has last used, and how sure it is that this is the
+ * cluster's store. A node keeps its mark in its data folder, so that it can restart alone.
+ *
+ * @param address the addresses of the database, or {@link #FOLDER}
+ */
+public record StoreMark(Standing standing, String address) {
+    /** The address of the data folder. */
+    public static final String FOLDER = "";
+
+    /** The mark of a node with a new data folder. */
+    public static final StoreMark NONE = new StoreMark(Standing.NONE, FOLDER);
+
+    /** The names are stored in the data folder, and sent to other members. */
+    public enum Standing {
+        /** The node has not used any store. */
+        NONE,
+        /** The node uses the store unchecked, because the other members run release 0.3.0. */
+        ASSUMED,
+        /** The store is the cluster's store. */
+        CONFIRMED,
+        /** The cluster is moving into this database, and some members may not have switched. */
+        MOVING,
+        /** The node has used the store, until it found that the cluster uses another one. */
+        REVOKED
+    }
+
+    boolean isFolder() {
+        return address.equals(FOLDER);
+    }
+
+    /** Returns whether other members may rely on this mark. */
+    boolean isConfirmed() {
+        return standing == Standing.CONFIRMED || standing == Standing.MOVING;
+    }
+
+    /** Returns whether the node has served configurations from its data folder. */
+    boolean hasUsedFolder() {
+        return standing != Standing.NONE && isFolder();
+    }
+
+    /**
+     * Returns whether the data folder may have configurations that a database lacks. Otherwise it
+     * has only those from before the cluster moved, and an import would bring removed ones back.
+     */
+    public boolean needsImport() {
+        return hasUsedFolder() || standing == Standing.MOVING;
+    }
+}
