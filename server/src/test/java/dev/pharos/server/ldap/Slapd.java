@@ -1,12 +1,11 @@
 package dev.pharos.server.ldap;
 
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.unboundid.ldap.sdk.LDAPConnection;
 import com.unboundid.ldap.sdk.LDAPException;
 import dev.pharos.server.bootstrap.ReservedPorts;
-import java.io.File;
+import dev.pharos.server.bootstrap.Tools;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -65,13 +63,8 @@ final class Slapd implements AutoCloseable {
 
     /** Starts it, with a certificate for a host name. Aborts the test if slapd is missing. */
     Slapd(Path folder, String hostName) throws Exception {
-        Optional<Path> program =
-                Stream.of((System.getenv("PATH") + ":/usr/sbin").split(File.pathSeparator))
-                        .map(directory -> Path.of(directory, "slapd"))
-                        .filter(Files::isExecutable)
-                        .findFirst();
-        assumeTrue(program.isPresent(), "slapd is not on the PATH; see CONTRIBUTING.md");
-        Path root = program.get().toRealPath().resolve("../../..").normalize();
+        Path program = Tools.program("slapd");
+        Path root = program.toRealPath().resolve("../../..").normalize();
         this.folder = Files.createDirectories(folder);
         run(
                 "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc"
@@ -82,8 +75,7 @@ final class Slapd implements AutoCloseable {
                 folder.resolve("slapd.conf"), CONFIGURATION.replace("ROOT", root.toString()));
         String urls = "ldap://127.0.0.1:" + port + " ldaps://127.0.0.1:" + tlsPort;
         ProcessBuilder builder =
-                new ProcessBuilder(
-                                program.get().toString(), "-f", "slapd.conf", "-h", urls, "-dnone")
+                new ProcessBuilder(program.toString(), "-f", "slapd.conf", "-h", urls, "-dnone")
                         .directory(folder.toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(folder.resolve("slapd.log").toFile());

@@ -89,17 +89,13 @@ public enum ClientRelease {
 
     /**
      * Returns why this machine cannot run the client, in one line; empty when it can. Clients that
-     * are not in Java are installed first. The npm client is required in CI, so there it never
-     * counts as missing.
+     * are not in Java are installed first.
      */
     public Optional<String> missing() {
         return switch (this) {
             case NACOS_1_1, NACOS_1_4, NACOS_2_5, NACOS_3_1, NACOS_3_2, MAINTAINER ->
                     Optional.empty();
-            case NPM ->
-                    System.getenv("CI") != null || NpmClient.possible()
-                            ? Optional.empty()
-                            : Optional.of("needs node and npm");
+            case NPM -> NpmClient.possible() ? Optional.empty() : Optional.of("needs node and npm");
             default -> sdk().missing();
         };
     }

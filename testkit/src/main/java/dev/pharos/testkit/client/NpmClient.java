@@ -1,5 +1,6 @@
 package dev.pharos.testkit.client;
 
+import dev.pharos.testkit.machine.Tools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,8 +18,7 @@ public final class NpmClient {
 
     /** Returns whether node and npm are installed. */
     public static boolean possible() {
-        return Installation.answer(List.of("node", "--version")).isPresent()
-                && Installation.answer(List.of("npm", "--version")).isPresent();
+        return Tools.has("node") && Tools.has("npm");
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.pharos.testkit.client;
 
+import dev.pharos.testkit.machine.Tools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -11,8 +12,8 @@ import java.util.regex.Pattern;
  * An SDK in another language with its driver, installed from its package registry and built in the
  * {@code target} folder of its module.
  *
- * <p>If the machine lacks the language or access to the registry, the tests of the SDK are skipped.
- * A driver that does not compile is an error.
+ * <p>If the machine lacks the language or access to the registry, {@link Tools} decides whether the
+ * tests of the SDK are skipped. A driver that does not compile is an error.
  *
  * <p>Thread: any; the first call blocks while the SDK is installed.
  */
@@ -167,7 +168,7 @@ final class SdkBuild {
                             : "needs " + tool.wanted();
             tried = true;
         }
-        return Optional.of(reason).filter(text -> !text.isEmpty());
+        return Tools.found(reason.isEmpty(), reason) ? Optional.empty() : Optional.of(reason);
     }
 
     /** Returns a file in the folder of the module. */

@@ -1,5 +1,6 @@
 package dev.pharos.testkit.cluster;
 
+import dev.pharos.testkit.machine.Tools;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ public record IsolatedNode(NodeProcess process) implements AutoCloseable {
             Process probe = new ProcessBuilder(command).redirectError(Redirect.DISCARD).start();
             return probe.onExit().join().exitValue() == 0;
         } catch (IOException _) {
-            return false; // the tool is missing
+            return Tools.found(false, command.getFirst() + " cannot be started");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.pharos.testkit.cluster;
 
+import dev.pharos.testkit.machine.Tools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +39,7 @@ public final class NodeNetwork implements AutoCloseable {
             return execute("ip", "netns", "add", probe).status == 0
                     && execute("ip", "netns", "del", probe).status == 0;
         } catch (UncheckedIOException _) {
-            return false; // the tool is missing
+            return Tools.found(false, "ip cannot be started");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.pharos.testkit.client;
 
+import dev.pharos.testkit.machine.Tools;
 import dev.pharos.testkit.repository.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,7 +69,7 @@ enum Example {
     Optional<String> missing() {
         return switch (this) {
             case SPRING_CLOUD, DUBBO ->
-                    ExampleHost.has("mvn") ? Optional.empty() : Optional.of("needs mvn");
+                    Tools.has("mvn") ? Optional.empty() : Optional.of("needs mvn");
             case PYTHON -> SdkBuild.pythonAsync().missing();
             case GO -> SdkBuild.go().missing();
         };

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.testkit.cluster.IsolatedNode;
 import dev.pharos.testkit.cluster.TestCertificate;
+import dev.pharos.testkit.machine.Tools;
 import dev.pharos.testkit.repository.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,13 +78,9 @@ final class ExampleHost implements AutoCloseable {
             return Optional.of("needs the right to create a network namespace");
         }
         return Stream.of("curl", "openssl", "setsid")
-                .filter(program -> !has(program))
+                .filter(program -> !Tools.has(program))
                 .map(program -> "needs " + program)
                 .findFirst();
-    }
-
-    static boolean has(String program) {
-        return Installation.answer(List.of("sh", "-c", "command -v " + program)).isPresent();
     }
 
     /** Creates {@link #USER}, who is no administrator; {@link #curl} then logs in as that user. */

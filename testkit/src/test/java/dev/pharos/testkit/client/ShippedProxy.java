@@ -3,7 +3,7 @@ package dev.pharos.testkit.client;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.machine.Folders;
 import dev.pharos.testkit.machine.FreePorts;
-import java.io.File;
+import dev.pharos.testkit.machine.Tools;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** A proxy with its file from {@code deploy/} in front of three nodes, at ports of its own. */
@@ -27,11 +26,10 @@ final class ShippedProxy implements AutoCloseable {
         HAPROXY;
 
         boolean isInstalled() {
-            String program = name().toLowerCase(Locale.ROOT);
-            return (this != NGINX
-                            || Files.exists(Path.of("/usr/lib/nginx/modules/ngx_stream_module.so")))
-                    && Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                            .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+            Path module = Path.of("/usr/lib/nginx/modules/ngx_stream_module.so");
+            return Tools.has(name().toLowerCase(Locale.ROOT))
+                    && (this != NGINX
+                            || Tools.found(Files.exists(module), module + " does not exist"));
         }
     }
 

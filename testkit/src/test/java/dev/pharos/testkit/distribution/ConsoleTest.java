@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import com.sun.net.httpserver.HttpServer;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
 import dev.pharos.testkit.machine.FreePorts;
+import dev.pharos.testkit.machine.Tools;
 import dev.pharos.testkit.mysql.MariaDb;
 import dev.pharos.testkit.repository.Repository;
 import java.io.IOException;
@@ -52,7 +53,7 @@ final class ConsoleTest {
             matches = "true",
             disabledReason = ".ci/run runs them beside the tests")
     void sourcesPassTheirChecks() throws Exception {
-        assumeThat(CONSOLE.resolve("node_modules")).as("the console was built").exists();
+        assumeBuilt("node_modules");
         run(Map.of(), List.of("npm", "run", "check"));
         run(Map.of(), List.of("npm", "test"));
     }
@@ -187,9 +188,17 @@ final class ConsoleTest {
     }
 
     private static void requireBrowser() throws IOException {
-        assumeThat(CONSOLE.resolve("dist/index.html")).as("the console was built").exists();
+        assumeBuilt("dist/index.html");
         Process search = new ProcessBuilder("sh", "-c", FIND_BROWSER).start();
-        assumeThat(search.inputReader().readLine()).as("Chromium on the PATH").isNotNull();
+        String problem = "Chromium is not on the PATH";
+        assumeThat(Tools.found(search.inputReader().readLine() != null, problem))
+                .as(problem)
+                .isTrue();
+    }
+
+    private static void assumeBuilt(String file) {
+        String problem = "the console was not built";
+        assumeThat(Tools.found(Files.exists(CONSOLE.resolve(file)), problem)).as(problem).isTrue();
     }
 
     private static void configure(UnpackedDistribution home, String... lines) throws IOException {

@@ -109,8 +109,8 @@ final class DeployTest {
 
     @Test
     void hasAValidServiceFile(@TempDir Path folder) throws Exception {
-        Path linter = Path.of("/usr/bin/systemd-analyze");
-        assumeThat(linter).as("systemd is installed").exists();
+        String linter = "systemd-analyze";
+        Programs.assumeInstalled(linter);
         Path script = Files.createFile(folder.resolve("startup.sh")); // must exist
         assertThat(script.toFile().setExecutable(true)).isTrue();
         String unit = Files.readString(DEPLOY.resolve("pharos.service"));
@@ -119,8 +119,7 @@ final class DeployTest {
         Files.writeString(file, unit.replace("/opt/pharos/bin/startup.sh", script.toString()));
 
         ProcessResult result =
-                UnpackedDistribution.run(
-                        folder, Map.of(), linter.toString(), "verify", file.toString());
+                UnpackedDistribution.run(folder, Map.of(), linter, "verify", file.toString());
 
         assertThat(result).isEqualTo(new ProcessResult(0, ""));
     }

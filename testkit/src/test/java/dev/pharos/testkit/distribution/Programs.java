@@ -4,22 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
+import dev.pharos.testkit.machine.Tools;
 import dev.pharos.testkit.repository.Repository;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Map;
 
-/** Runs programs that a machine may lack; a test that needs one is then left out. */
+/** Runs programs that a machine may lack; {@link Tools} says what happens then. */
 final class Programs {
     private Programs() {}
 
     static void assumeInstalled(String program) {
         assumeTrue(
-                Arrays.stream(System.getenv("PATH").split(":"))
-                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))),
-                program + " is not on the PATH; .ci/run shows where to get it");
+                Tools.has(program), program + " is not on the PATH; .ci/run shows where to get it");
     }
 
     /** Runs a command at the top of the repository. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
 import dev.pharos.testkit.machine.Folders;
+import dev.pharos.testkit.machine.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,9 +32,7 @@ final class Wine implements AutoCloseable {
     /** Leaves the test out if Wine or the runtime cannot be had. */
     static Wine in(Path folder) throws IOException, InterruptedException {
         Wine wine = new Wine(Folders.emptied(folder).toAbsolutePath());
-        assumeThat(wine.run(Map.of(), "sh", "-c", "command -v wine").status())
-                .as("Wine is installed")
-                .isZero();
+        Programs.assumeInstalled("wine");
         ProcessResult fetched =
                 wine.run(
                         Map.of(),
@@ -42,7 +41,7 @@ final class Wine implements AutoCloseable {
                         "python3 -m venv venv && venv/bin/pip install --no-deps"
                                 + " --platform win_amd64 --only-binary :all: --target wheel "
                                 + RUNTIME);
-        assumeThat(fetched.status()).as(fetched.text()).isZero();
+        assumeThat(Tools.found(fetched.status() == 0, fetched.text())).as(fetched.text()).isTrue();
         assertThat(wine.run(Map.of(), "wine", "winecfg", "-v", "win10").status()).isZero();
         Files.delete(wine.folder.resolve("prefix/dosdevices/z:"));
         Path java = wine.driveC().resolve("Java 25 (x64)");

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.machine.Tools;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.opentest4j.TestAbortedException;
 
 /**
  * Makes the syncs of a running node's log slow or fail, with {@code strace}. Without that, or the
@@ -23,23 +23,20 @@ public final class FaultyDisk implements AutoCloseable {
 
     private FaultyDisk(NodeProcess node, String injection) throws IOException {
         Path thread = writerOf(node);
-        try {
-            strace =
-                    new ProcessBuilder(
-                                    "strace",
-                                    "-qq",
-                                    "-p",
-                                    thread.getFileName().toString(),
-                                    "-e",
-                                    "trace=fdatasync",
-                                    "-e",
-                                    "inject=fdatasync:" + injection)
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start();
-        } catch (IOException _) {
-            throw new TestAbortedException("strace is missing");
-        }
+        assumeThat(Tools.has("strace")).as("strace is installed").isTrue();
+        strace =
+                new ProcessBuilder(
+                                "strace",
+                                "-qq",
+                                "-p",
+                                thread.getFileName().toString(),
+                                "-e",
+                                "trace=fdatasync",
+                                "-e",
+                                "inject=fdatasync:" + injection)
+                        .redirectErrorStream(true)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .start();
         await().until(
                         () ->
                                 !strace.isAlive()

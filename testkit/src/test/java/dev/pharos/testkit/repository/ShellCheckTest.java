@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.pharos.testkit.machine.Tools;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,7 @@ final class ShellCheckTest {
 
     @Test
     void scriptsPassShellCheck() throws Exception {
-        assumeThat(shell("command -v shellcheck").waitFor()).as("ShellCheck is installed").isZero();
+        assumeThat(Tools.has("shellcheck")).as("ShellCheck is installed").isTrue();
         Process check = shell("shellcheck --external-sources " + SCRIPTS);
         String problems = new String(check.getInputStream().readAllBytes(), UTF_8);
         assertThat(check.waitFor()).as(problems).isZero();

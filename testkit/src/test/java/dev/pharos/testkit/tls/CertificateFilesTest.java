@@ -14,6 +14,7 @@ import dev.pharos.server.tls.NamedFile;
 import dev.pharos.server.tls.TlsPort;
 import dev.pharos.server.tls.TlsSettings;
 import dev.pharos.testkit.cluster.TestCertificate;
+import dev.pharos.testkit.machine.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +66,8 @@ final class CertificateFilesTest {
     @Test
     void readsAnEncryptedKeyWithItsPasswordOnly() {
         Path key = folder.resolve("encrypted.pem");
-        assumeTrue(encrypt(made.key(), key, "right"), "openssl is here");
+        assumeTrue(Tools.has("openssl"), "openssl is installed");
+        assertThat(encrypt(made.key(), key, "right")).isTrue();
 
         assertThatCode(() -> check(made.chain(), Optional.of(key), "", "right"))
                 .doesNotThrowAnyException();

@@ -4,15 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.auth.RunningNode;
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.bootstrap.ReservedPorts;
+import dev.pharos.server.bootstrap.Tools;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -30,7 +29,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -203,7 +201,7 @@ final class DnsTest {
     /** nginx asks the node that is catching up first. */
     @Test
     void nginxFindsItsUpstreamWhileANodeCatchesUp(@TempDir Path folder) throws Exception {
-        assumeInstalled("nginx");
+        String program = Tools.program("nginx").toString();
         register("web", "127.0.0.1", "");
         int proxy = ReservedPorts.one();
         var lagging =
@@ -226,7 +224,7 @@ final class DnsTest {
                         .formatted(proxy, lagging.getPort(), port, node.assembly().httpPort()));
         Process nginx =
                 new ProcessBuilder(
-                                "nginx", "-p", folder + "/", "-c", "nginx.conf", "-e", "error.log")
+                                program, "-p", folder + "/", "-c", "nginx.conf", "-e", "error.log")
                         .start();
         URI list =
                 URI.create(
@@ -302,8 +300,9 @@ final class DnsTest {
 
     /** Returns the output of {@code dig}, with single blanks between its words. */
     private String dig(String query) throws Exception {
-        assumeInstalled("dig");
-        List<String> command = new ArrayList<>(List.of("dig", "-r", "@127.0.0.1", "-p", "" + port));
+        String program = Tools.program("dig").toString();
+        List<String> command =
+                new ArrayList<>(List.of(program, "-r", "@127.0.0.1", "-p", "" + port));
         command.addAll(List.of((query + " +timeout=20").split(" ", -1)));
         Process dig = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = text(dig.getInputStream()).replaceAll("[ \t]+", " ");
@@ -316,12 +315,5 @@ final class DnsTest {
         try (stream) {
             return new String(stream.readAllBytes(), UTF_8);
         }
-    }
-
-    private static void assumeInstalled(String program) {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))),
-                program + " is not on the PATH; .ci/run shows where to get it");
     }
 }

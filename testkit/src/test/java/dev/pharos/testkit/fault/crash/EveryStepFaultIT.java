@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import dev.pharos.server.bootstrap.folder.DataFolder;
 import dev.pharos.server.cli.BackupRestorer;
 import dev.pharos.server.storage.mysql.RestorePolicy;
+import dev.pharos.testkit.machine.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,17 +119,12 @@ final class EveryStepFaultIT {
         words.addAll(List.of(RecordedProcess.class.getName(), folder.toString()));
         words.addAll(List.of(said.toString(), backup.toString()));
         Path output = said.resolveSibling("output");
-        Process process;
-        try {
-            process =
-                    new ProcessBuilder(words)
-                            .redirectErrorStream(true)
-                            .redirectOutput(output.toFile())
-                            .start();
-        } catch (IOException e) {
-            assumeThat(e).as("strace is installed").isNull();
-            throw e;
-        }
+        assumeThat(Tools.has("strace")).as("strace is installed").isTrue();
+        Process process =
+                new ProcessBuilder(words)
+                        .redirectErrorStream(true)
+                        .redirectOutput(output.toFile())
+                        .start();
         assertThat(process.waitFor()).as(() -> text(output)).isZero();
         return StraceParser.read(trace, folder, said);
     }

@@ -10,6 +10,7 @@ import dev.pharos.testkit.fault.SmallDisk;
 import dev.pharos.testkit.golden.json.JsonReader;
 import dev.pharos.testkit.golden.json.JsonValue;
 import dev.pharos.testkit.machine.Folders;
+import dev.pharos.testkit.machine.Tools;
 import dev.pharos.testkit.mysql.MariaDb;
 import dev.pharos.testkit.mysql.NacosDatabase;
 import java.io.IOException;
@@ -62,7 +63,8 @@ final class FaultCluster implements AutoCloseable {
     /** Starts the nodes with these JVM flags, and waits until all serve. */
     static FaultCluster start(Path folder, Store store, List<String> flags) throws IOException {
         assumeThat(NodeNetwork.possible()).as("network namespaces are available").isTrue();
-        assumeThat(findFaketime()).as("the package libfaketime is installed").isPresent();
+        String problem = "the package libfaketime is not installed";
+        assumeThat(Tools.found(findFaketime().isPresent(), problem)).as(problem).isTrue();
         FaultCluster cluster = new FaultCluster(folder, flags);
         try {
             cluster.open(store);
