@@ -43,13 +43,14 @@
         <picocli.version>4.7.7</picocli.version>
         <!-- The version of Spring Boot in testkit/clients/spring, whose loader the syntax check predicts. -->
         <snakeyaml.version>2.5</snakeyaml.version>
+        <!-- Stays at 3.5.x until the tests of MySQL storage have run with 4.0. -->
         <mariadb.version>3.5.11</mariadb.version>
         <micrometer.version>1.18.1</micrometer.version>
         <prometheus.version>1.10.0</prometheus.version>
         <netty.version>4.2.22.Final</netty.version>
         <!-- Stays at 3.x, because the messages of the Raft library were generated for it. -->
         <protobuf.version>3.25.9</protobuf.version>
-        <slf4j.version>2.0.19</slf4j.version>
+        <slf4j.version>2.0.20</slf4j.version>
 
         <archunit.version>1.5.1</archunit.version>
         <assertj.version>3.27.7</assertj.version>
