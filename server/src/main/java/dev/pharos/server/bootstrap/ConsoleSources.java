@@ -7,6 +7,7 @@ import dev.pharos.server.api.console.ClientSearch;
 import dev.pharos.server.api.console.CompareEndpoint;
 import dev.pharos.server.api.console.ConsoleConfigEndpoints;
 import dev.pharos.server.api.console.ConsoleServiceEndpoints;
+import dev.pharos.server.api.console.DataAge;
 import dev.pharos.server.api.console.ImportEndpoint;
 import dev.pharos.server.api.console.OverviewEndpoints;
 import dev.pharos.server.api.console.PushHistory;
@@ -21,6 +22,8 @@ import dev.pharos.server.healthcheck.SocketProber;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.NamespaceNameCheck;
+import dev.pharos.server.service.ReadableCounts;
 import dev.pharos.server.service.config.ConfigCompareService;
 import dev.pharos.server.service.config.ConfigListService;
 import dev.pharos.server.service.config.ConfigVersionService;
@@ -33,6 +36,7 @@ import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
 import dev.pharos.server.spi.DatabaseControl;
+import dev.pharos.server.spi.FindingWatch;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.InstanceRecords;
 import dev.pharos.server.spi.NodeAddress;
@@ -41,6 +45,7 @@ import dev.pharos.server.spi.PeerLink;
 import dev.pharos.server.spi.PeerLiveness;
 import dev.pharos.server.spi.RaftRole;
 import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +55,10 @@ import java.util.function.Function;
 
 /** Numbers and events for the web console. */
 record ConsoleSources(
+        NamingStateMachine naming,
         ConfigStateMachine configs,
         Watched watched,
+        DataAge dataAge,
         InstanceCheckService checks,
         Function<AccessControl, ServiceHistoryService> histories,
         NodeAddresses nodeAddresses,
@@ -92,7 +99,11 @@ record ConsoleSources(
     }
 
     private record ClusterState(
-            List<NodeState> nodes, List<String> refused, List<Findings.Finding> findings) {}
+            List<NodeState> nodes,
+            List<String> refused,
+            List<Findings.Finding> findings,
+            boolean lacksLeader,
+            boolean lacksDatabase) {}
 
     /** {@code link} is absent on a standalone node. */
     static ConsoleSources of(
@@ -107,9 +118,12 @@ record ConsoleSources(
         ConfigStateMachine configs = state.configs();
         PushMeter meter = watched.pushes();
         NodeAddresses addresses = new NodeAddresses(runtime, watched.cluster());
+        DataAge dataAge = new DataAge(runtime, watched::refusals);
         return new ConsoleSources(
+                state.naming(),
                 configs,
                 watched,
+                dataAge,
                 new InstanceCheckService(
                         state.naming(), new SocketProber(runtime, allowed), allowed),
                 access ->
@@ -129,7 +143,21 @@ record ConsoleSources(
                                 "requests",
                                 state.of(ReviewState.SUBJECT)::view,
                                 "cluster",
-                                () -> state(watched))));
+                                () -> state(watched, dataAge))));
+    }
+
+    /** Starts the periodic measurements. The caller closes the result when the node stops. */
+    FindingWatch start(NodeRuntime runtime, NodeServices services) {
+        pushes.start();
+        nodeAddresses.start();
+        dataAge.start();
+        return new NamespaceNameCheck(
+                        runtime,
+                        configs::namespaces,
+                        naming,
+                        watched.dispatcher(),
+                        List.of(services.configs().reads(), services.instances().reads()))
+                .start(watched.findings());
     }
 
     /** Creates the endpoints that only the console has. {@code tasks} runs work that may block. */
@@ -144,8 +172,8 @@ record ConsoleSources(
         ServiceHistoryService history = histories.apply(accounts.access());
         return new Endpoints[] {
             new OverviewEndpoints(
-                    services.catalog(),
-                    () -> configs.configs().size(),
+                    new ReadableCounts(naming, configs, accounts.access()),
+                    dataAge,
                     watched.cluster(),
                     watched::refusals,
                     clients,
@@ -169,11 +197,13 @@ record ConsoleSources(
         };
     }
 
-    private static ClusterState state(Watched watched) {
+    private static ClusterState state(Watched watched, DataAge dataAge) {
         ClusterView.Cluster cluster = watched.cluster().now();
         return new ClusterState(
                 cluster.nodes().stream().map(NodeState::of).toList(),
                 watched.refusals().changes(),
-                watched.findings().now());
+                watched.findings().now(),
+                dataAge.withoutLeader().isPresent(),
+                dataAge.withoutDatabase().isPresent());
     }
 }

@@ -6,6 +6,7 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.encryption.EncryptionState;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Resource;
 import dev.pharos.core.review.ReviewState;
 import dev.pharos.server.api.encryption.EncryptionEndpoints;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -55,9 +56,6 @@ final class Encryption implements AutoCloseable {
     private final StateMachines state;
     private final KeyFile keys;
 
-    /** Whether anybody may read configurations, as anybody may read findings. */
-    private final boolean showsName;
-
     private final List<Runnable> closing = new ArrayList<>();
 
     /** Reads the keys. Order: before the state is restored, so that no reader gets cipher text. */
@@ -69,7 +67,6 @@ final class Encryption implements AutoCloseable {
                         Optional.of(settings.of(SettingKeys.ENCRYPTION_KEY_FILE))
                                 .filter(path -> !path.isEmpty())
                                 .map(Path::of));
-        this.showsName = !settings.of(SettingKeys.AUTH_CLIENTS);
         keys.read();
         await(state.configs().decryptWith(decryption()));
     }
@@ -143,11 +140,10 @@ final class Encryption implements AutoCloseable {
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        kind.at(
-                                NAMES,
-                                showsName
-                                        ? EXAMPLE.with(names.size(), names.getFirst())
-                                        : names.size()));
+                        kind.at(NAMES, EXAMPLE.with(names.size(), names.getFirst()))
+                                .naming(
+                                        List.of(Resource.of(names.getFirst())),
+                                        kind.at(NAMES, names.size())));
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.pharos.server.api.config.ConfigContentEndpoints;
 import dev.pharos.server.api.config.ConfigOperatorEndpoints;
 import dev.pharos.server.api.config.ConfigReadEndpoints;
 import dev.pharos.server.api.config.ConfigWriteEndpoints;
+import dev.pharos.server.api.config.GrayListEndpoints;
 import dev.pharos.server.api.config.HistoryEndpoints;
 import dev.pharos.server.api.config.ListenerEndpoints;
 import dev.pharos.server.api.config.LongPolls;
@@ -22,6 +23,7 @@ import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.LinearizableReads;
 import dev.pharos.server.api.endpoint.OpenApiEndpoint;
 import dev.pharos.server.api.endpoint.Operation;
+import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.Route;
 import dev.pharos.server.api.http.Router;
@@ -63,6 +65,7 @@ import dev.pharos.server.logging.LogLevels;
 import dev.pharos.server.service.account.AccountService;
 import dev.pharos.server.service.config.ConfigImportService;
 import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.config.GrayListService;
 import dev.pharos.server.service.config.NamespaceService;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.NamingSettingsService;
@@ -173,7 +176,7 @@ final class HttpApis {
         operations.addAll(
                 Operation.of(
                         "Health",
-                        new ActuatorEndpoints(exposedMetrics(), health),
+                        new ActuatorEndpoints(exposedMetrics(), this::healthFor),
                         new OpenApiEndpoint(
                                 operations, info.endpoints().context(), Banner::version)));
         operations.addAll(files);
@@ -217,6 +220,9 @@ final class HttpApis {
                 new ConfigContentEndpoints(configs),
                 new LongPolls(runtime, configs, info.readiness()),
                 new ConfigReadEndpoints(configs, bodies),
+                new GrayListEndpoints(
+                        new GrayListService(
+                                info.console().configs(), services.accounts().access())),
                 new HistoryEndpoints(configs),
                 new TransferEndpoints(transfers, runtime.tasks()),
                 new ListenerEndpoints(clients),
@@ -271,6 +277,16 @@ final class HttpApis {
         return health;
     }
 
+    /** Returns the health without the names that the sender of a call may not read. */
+    private NodeHealth healthFor(HttpCall call) {
+        return new NodeHealth(
+                health.refusal(),
+                health.refusedPart(),
+                health.staleReason(),
+                health.unreadyReason(),
+                () -> info.findings().shownTo(authenticator.mayRead(call)));
+    }
+
     /** Returns the operations of the main port. */
     List<Operation> operations() {
         return List.copyOf(operations);
@@ -293,13 +309,16 @@ final class HttpApis {
                 .filter(one -> OF_CONSOLES.contains(one.api()))
                 .forEach(one -> routes.add(route(one, context)));
         files.forEach(one -> routes.add(route(one, context)));
-        Operation.of("Health", new ActuatorEndpoints(Optional.empty(), health))
+        Operation.of("Health", new ActuatorEndpoints(Optional.empty(), this::healthFor))
                 .forEach(one -> routes.add(route(one, "")));
         return Routers.of(routes, context, runtime).with(info.refusals());
     }
 
     private Route route(Operation operation, String context) {
-        Route route = operation.route(context, authenticator.of(operation, context));
+        Route route =
+                info.console()
+                        .dataAge()
+                        .over(operation.route(context, authenticator.of(operation, context)));
         if (ofClients.contains(operation)) {
             route = new RemovalGate(info.readiness()).over(route);
         }

@@ -209,8 +209,7 @@ public final class NodeAssembly implements AutoCloseable {
             closing.push(locks::close);
             webhooks.start();
             closing.push(webhooks::close);
-            info.console().pushes().start();
-            info.console().nodeAddresses().start();
+            closing.push(info.console().start(runtime, services)::close);
             start(grpc, ports);
             if (settings.of(SettingKeys.DNS_ENABLED)) {
                 closing.push(

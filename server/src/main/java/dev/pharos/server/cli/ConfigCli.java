@@ -1,8 +1,11 @@
 package dev.pharos.server.cli;
 
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.change.OpsClient;
+import dev.pharos.server.cli.change.Words;
 import dev.pharos.server.cli.client.NodeClient;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +50,7 @@ final class ConfigCli {
     static final String CONFIGS = "/v1/cs/configs";
     static final String HISTORY = "/v1/cs/history";
 
+    private static final String TAG_PREFIX = "tag_";
     private static final String LINES_A_PAGE = "2000";
 
     @Command(
@@ -74,7 +78,8 @@ final class ConfigCli {
     }
 
     @Command(
-            description = "List configurations; * in a name matches any text.",
+            description =
+                    "List configurations and their gray releases; * in a name matches any text.",
             footer = {
                 "",
                 "Examples:",
@@ -94,12 +99,23 @@ final class ConfigCli {
         if (!format.json()) {
             search.putAll(Map.of("withContent", "false", "pageSize", LINES_A_PAGE));
         }
-        List<JsonObject> found = target.node().pages(CONFIGS, search, "pageItems");
+        OpsClient ops = target.ops();
+        List<JsonObject> found = ops.node().pages(CONFIGS, search, "pageItems");
+        List<JsonObject> grays = grays(ops.node(), search);
         if (format.json()) {
-            format.print(json -> json.raw("configs", TargetNode.toJsonArray(found)));
+            format.print(
+                    json ->
+                            json.raw("configs", TargetNode.toJsonArray(found))
+                                    .raw("grays", TargetNode.toJsonArray(grays)));
             return 0;
         }
-        TextTable table = new TextTable("GROUP", "DATA ID", "TYPE", "APP", "CHARACTERS");
+        Map<List<String>, String> grayNames = new HashMap<>();
+        for (JsonObject one : grays) {
+            grayNames.put(
+                    List.of(one.text("groupName", ""), one.text("dataId", "")),
+                    String.join(",", one.texts("grayNames")));
+        }
+        TextTable table = new TextTable("GROUP", "DATA ID", "TYPE", "APP", "CHARACTERS", "GRAY");
         for (JsonObject one : found) {
             table.row(
                     one.text("group", ""),
@@ -108,10 +124,57 @@ final class ConfigCli {
                     one.text("appName", ""),
                     // Nodes of earlier versions send the content instead of its length.
                     one.text("contentLength")
-                            .orElseGet(() -> String.valueOf(one.text("content", "").length())));
+                            .orElseGet(() -> String.valueOf(one.text("content", "").length())),
+                    grayNames.getOrDefault(
+                            List.of(one.text("group", ""), one.text("dataId", "")), ""));
+        }
+        List<JsonObject> grayOnly =
+                grays.stream().filter(one -> !one.flag("hasFormal", true)).toList();
+        for (JsonObject one : grayOnly) {
+            table.row(
+                    one.text("groupName", ""),
+                    one.text("dataId", ""),
+                    "-",
+                    "-",
+                    "-",
+                    "only " + String.join(",", one.texts("grayNames")));
         }
         table.print(format.out());
+        grayOnly.forEach(one -> explainGrayOnly(ops, format, one));
         return 0;
+    }
+
+    /** Returns the configurations with gray releases; none from a node of release 0.3. */
+    private static List<JsonObject> grays(NodeClient node, Map<String, String> search)
+            throws IOException {
+        Map<String, String> all = new HashMap<>(search);
+        all.put("pageSize", String.valueOf(Integer.MAX_VALUE));
+        NodeClient.Response response = node.find(CONFIGS + "/grays", all);
+        return response.status() == HttpURLConnection.HTTP_NOT_FOUND
+                ? List.of()
+                : node.object(response).objects("pageItems");
+    }
+
+    private static void explainGrayOnly(OpsClient ops, OutputFormat format, JsonObject config) {
+        String dataId = config.text("dataId", "");
+        String stop =
+                "config gray %s --group %s --namespace %s --stop"
+                        .formatted(
+                                Words.quoted(dataId),
+                                Words.quoted(config.text("groupName", "")),
+                                Words.quoted(config.text("namespaceId", "")));
+        for (String name : config.texts("grayNames")) {
+            String tag =
+                    name.startsWith(TAG_PREFIX)
+                            ? " --tag " + Words.quoted(name.substring(TAG_PREFIX.length()))
+                            : "";
+            format.note(
+                    "pharos: "
+                            + dataId
+                            + " has no version for all clients, but the clients of a gray release"
+                            + " still get it. To stop that release: "
+                            + ops.command(stop + tag));
+        }
     }
 
     @Command(

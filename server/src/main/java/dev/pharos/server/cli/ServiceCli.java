@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,7 +22,12 @@ import picocli.CommandLine.Parameters;
 /** Command {@code service}: lists services, and shows their instances and what became of them. */
 @Command(
         name = "service",
-        description = "List services, and show their instances and their history.",
+        description = "List services, show their instances and history, and disable instances.",
+        subcommands = {
+            InstanceCli.Disable.class,
+            InstanceCli.Enable.class,
+            InstanceCli.Deregister.class
+        },
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
@@ -29,7 +35,8 @@ import picocli.CommandLine.Parameters;
             "  pharos service list --namespace dev",
             "  pharos service show orders --group shop --json",
             "  pharos service history orders --group shop",
-            "  pharos service find 10.0.0.7"
+            "  pharos service find 10.0.0.7",
+            "  pharos service disable orders 10.0.0.7:8080"
         })
 final class ServiceCli {
     @Command(
@@ -97,8 +104,30 @@ final class ServiceCli {
                                     .raw("instances", TargetNode.toJsonArray(hosts)));
         } else {
             instances(hosts).print(format.out());
+            if (hasGrpcOwner(node, parameters, hosts)) {
+                format.note(
+                        "pharos: note: instances of gRPC clients stay after a deregistration over"
+                                + " HTTP; pharos service disable stops calls to them");
+            }
         }
         return 0;
+    }
+
+    /** Asks about the first ephemeral instances. Returns false if the caller has not logged in. */
+    private static boolean hasGrpcOwner(
+            NodeClient node, Map<String, String> service, List<JsonObject> hosts)
+            throws IOException {
+        Optional<JsonObject> ephemeral =
+                hosts.stream().filter(host -> host.flag("ephemeral", false)).findFirst();
+        if (ephemeral.isEmpty()) {
+            return false;
+        }
+        Map<String, String> search = new HashMap<>(service);
+        search.put("clusterName", ephemeral.get().text("clusterName", ""));
+        NodeClient.Response response = node.find("/v3/console/ops/instance/list", search);
+        return response.isSuccess()
+                && node.object(response).object("data").orElseThrow().objects("pageItems").stream()
+                        .anyMatch(one -> one.flag("ownedByConnection", false));
     }
 
     @Command(

@@ -7,14 +7,18 @@ import dev.pharos.server.bootstrap.folder.DataFolder;
 import dev.pharos.server.cli.change.OpsClient;
 import dev.pharos.server.cli.change.Words;
 import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.logging.LogText;
 import dev.pharos.server.tls.ClientTls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Options that select the node for a command. Commands never fall back to another node. */
 public final class TargetNode {
@@ -30,6 +34,9 @@ public final class TargetNode {
             paramLabel = "DIR",
             description = "The data folder of the node; by default the one in this folder.")
     private Path data = Path.of("");
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec = CommandSpec.create();
 
     @Mixin private TlsOptions tls = new TlsOptions();
 
@@ -56,10 +63,17 @@ public final class TargetNode {
     public NodeClient node() throws IOException {
         Optional<String> user = variable("PHAROS_USER");
         Optional<String> password = variable("PHAROS_PASSWORD");
-        NodeClient client = client();
+        NodeClient client = client().withStaleWarning(this::warn);
         return user.isPresent() && password.isPresent()
                 ? client.loggedIn(user.get(), password.get())
                 : client;
+    }
+
+    private void warn(String text) {
+        CommandLine command = spec.commandLine();
+        if (command != null) {
+            command.getErr().println("pharos: warning: " + LogText.escape(text));
+        }
     }
 
     /** Returns a client for the API of operators at the selected node. */

@@ -96,8 +96,23 @@ record ClientQuery<Q, A>(
                                                             .distinct()
                                                             .toList()));
 
-    /** Like {@link #RESOURCES}, nodes of version 0.1 do not know it, nor the next one. */
+    /** Nodes of version 0.3 do not know it, and are asked {@link #PROGRAMS_OF_0_3} instead. */
     static final ClientQuery<String, List<Program>> PROGRAMS =
+            new ClientQuery<>(
+                    14,
+                    TEXT,
+                    each(
+                            new Format<Program>(
+                                    (out, program) -> {
+                                        out.text(program.ip());
+                                        out.text(program.app());
+                                        out.text(program.connection());
+                                    },
+                                    in -> new Program(in.text(), in.text(), in.text()))),
+                    ClientDirectory::programs);
+
+    /** Like {@link #RESOURCES}, nodes of version 0.1 do not know it, nor the next one. */
+    static final ClientQuery<String, List<Program>> PROGRAMS_OF_0_3 =
             new ClientQuery<>(
                     10,
                     TEXT,
@@ -164,6 +179,7 @@ record ClientQuery<Q, A>(
                     RESOURCES,
                     ADDRESSES,
                     PROGRAMS,
+                    PROGRAMS_OF_0_3,
                     LISTENING,
                     PUSHES,
                     INTERESTS,

@@ -127,7 +127,25 @@ public final class ClusterClients implements ClientDirectory {
 
     @Override
     public CompletionStage<List<Program>> programs(String search) {
-        return askAll(ClientQuery.PROGRAMS, search).thenApply(ClusterClients::distinct);
+        CompletionStage<List<Program>> all = here.programs(search);
+        for (NodeId node : others()) {
+            all = all.thenCombine(programsAt(node, search), ClusterClients::and);
+        }
+        return all.thenApply(ClusterClients::distinct);
+    }
+
+    /** Asks again in the older form if the node refuses the query, as one of version 0.3 does. */
+    private CompletionStage<List<Program>> programsAt(NodeId node, String search) {
+        var older = ClientQuery.PROGRAMS_OF_0_3;
+        return request(node, ClientQuery.PROGRAMS.message(search), ClientQuery.PROGRAMS)
+                .exceptionallyCompose(
+                        _ ->
+                                ask(node, older.message(search), older)
+                                        .thenApply(
+                                                each ->
+                                                        each.isEmpty()
+                                                                ? List.of()
+                                                                : each.getFirst()));
     }
 
     @Override
@@ -180,8 +198,8 @@ public final class ClusterClients implements ClientDirectory {
 
     /** Returns no answer if the node does not respond in time. */
     private <A> CompletionStage<List<A>> ask(NodeId node, byte[] message, ClientQuery<?, A> query) {
-        return link.request(node, Topic.CLIENT_QUERY, message, TIMEOUT)
-                .thenApply(answer -> List.of(query.answer().read().apply(reader(answer))))
+        return request(node, message, query)
+                .thenApply(List::of)
                 .exceptionally(
                         failure -> {
                             LOG.warn(
@@ -190,6 +208,11 @@ public final class ClusterClients implements ClientDirectory {
                                     StageFailures.cause(failure).toString());
                             return List.of();
                         });
+    }
+
+    private <A> CompletionStage<A> request(NodeId node, byte[] message, ClientQuery<?, A> query) {
+        return link.request(node, Topic.CLIENT_QUERY, message, TIMEOUT)
+                .thenApply(answer -> query.answer().read().apply(reader(answer)));
     }
 
     private static CompletionStage<byte[]> answer(byte[] message, ClientDirectory here) {

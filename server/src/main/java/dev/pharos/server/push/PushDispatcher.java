@@ -4,6 +4,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NamePattern;
+import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.metrics.PushMeter;
@@ -15,6 +16,7 @@ import dev.pharos.server.spi.PushChannel;
 import dev.pharos.server.spi.PushChannel.Subscription;
 import dev.pharos.server.spi.Subscriber;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -281,6 +284,45 @@ public final class PushDispatcher {
                                 .filter(entry -> ips.contains(entry.getKey().subscriber().ip()))
                                 .map(entry -> entry.getValue().of(entry.getKey()))
                                 .toList());
+    }
+
+    /**
+     * Returns the addresses of the clients that subscribe or listen in some namespaces. Reads the
+     * names of all watched services and configurations on the calling thread, and uses the loop
+     * only if some of them are in these namespaces.
+     */
+    public CompletionStage<Map<Namespace, Set<String>>> addressesIn(Set<Namespace> namespaces) {
+        var subscribed =
+                services.entrySet().stream()
+                        .filter(one -> namespaces.contains(one.getKey().namespace()))
+                        .toList();
+        var listened =
+                configs.entrySet().stream()
+                        .filter(one -> namespaces.contains(one.getKey().namespace()))
+                        .toList();
+        if (subscribed.isEmpty() && listened.isEmpty()) {
+            return CompletableFuture.completedStage(Map.of());
+        }
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    Map<Namespace, Set<String>> found = new HashMap<>();
+                    BiConsumer<Namespace, PushChannel> add =
+                            (namespace, channel) ->
+                                    found.computeIfAbsent(namespace, _ -> new HashSet<>())
+                                            .add(channel.subscriber().ip());
+                    for (var service : subscribed) {
+                        for (Subscription one : service.getValue().subscriptions()) {
+                            add.accept(service.getKey().namespace(), one.channel());
+                        }
+                    }
+                    for (var config : listened) {
+                        for (PushChannel channel : config.getValue().watchers()) {
+                            add.accept(config.getKey().namespace(), channel);
+                        }
+                    }
+                    return found;
+                },
+                loop);
     }
 
     /** Returns how often any service has changed. */

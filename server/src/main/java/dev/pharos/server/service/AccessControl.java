@@ -14,6 +14,7 @@ import dev.pharos.server.spi.Caller;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -104,6 +105,11 @@ public final class AccessControl {
                 .get(caller.user())
                 .filter(user -> Permission.permitPart(permissions.of(view, user), Action.READ, all))
                 .isPresent();
+    }
+
+    /** Returns the test of whether a caller may read a resource. */
+    public Predicate<Resource> mayRead(Caller caller) {
+        return resource -> permits(caller, Action.READ, resource);
     }
 
     public boolean permits(Caller caller, Action action, Resource resource) {

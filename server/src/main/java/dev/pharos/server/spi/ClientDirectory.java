@@ -94,17 +94,25 @@ public interface ClientDirectory {
     record PushReport(List<PushSample> samples, List<Subscriber> slow) {}
 
     /**
-     * Program with clients. An SDK has one connection for services and another for configurations;
-     * the address and the name tell which belong together.
+     * Client program. An SDK has one connection for services and another for configurations, and
+     * only the address and the application name tell which belong together. So each gRPC connection
+     * without a name counts as a program of its own.
      *
      * @param app name of the application; empty if the client does not say
+     * @param connection id of the gRPC connection of a program without a name; otherwise empty
      */
-    record Program(String ip, String app) {
+    record Program(String ip, String app, String connection) {
         /** Name that clients for Java send where none is configured. */
         private static final String UNNAMED = "unknown";
 
+        public Program(String ip, String app) {
+            this(ip, app, "");
+        }
+
         public static Program of(Subscriber client) {
-            return new Program(client.ip(), client.app().equals(UNNAMED) ? "" : client.app());
+            String app = client.app().equals(UNNAMED) ? "" : client.app();
+            return new Program(
+                    client.ip(), app, app.isEmpty() && client.isGrpc() ? client.id() : "");
         }
     }
 

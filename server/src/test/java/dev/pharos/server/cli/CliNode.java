@@ -77,6 +77,10 @@ final class CliNode implements AutoCloseable {
         return new Result(status, out.toString(), err.toString());
     }
 
+    RunningNode running() {
+        return node;
+    }
+
     String base() {
         return "http://127.0.0.1:" + node.assembly().httpPort() + "/nacos";
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 final class ConsoleClientIT {
     private static final String CONFIG = "shown.properties";
 
-    /** The client has one connection for services and another for configurations. */
+    /** The client has no application name, so its two connections are listed apart. */
     @Test
     void listsWhatAProgramRegistersAndSubscribesTo() {
         try (ClientFixture fixture =
@@ -34,13 +34,22 @@ final class ConsoleClientIT {
                     .untilAsserted(
                             () -> {
                                 List<JsonObject> programs = items(fixture, "clients");
-                                assertThat(programs).hasSize(1);
-                                JsonObject program = programs.getFirst();
-                                assertThat(names(program, "registered", "serviceName"))
-                                        .isEqualTo("mine");
-                                assertThat(names(program, "subscribed", "serviceName"))
-                                        .isEqualTo("others");
-                                assertThat(names(program, "listened", "dataId")).isEqualTo(CONFIG);
+                                assertThat(programs)
+                                        .map(
+                                                one ->
+                                                        List.of(
+                                                                names(
+                                                                        one,
+                                                                        "registered",
+                                                                        "serviceName"),
+                                                                names(
+                                                                        one,
+                                                                        "subscribed",
+                                                                        "serviceName"),
+                                                                names(one, "listened", "dataId")))
+                                        .containsExactlyInAnyOrder(
+                                                List.of("mine", "others", ""),
+                                                List.of("", "", CONFIG));
                             });
             String[] config = {"dataId", CONFIG, "groupName", "DEFAULT_GROUP"};
             assertThat(items(fixture, "config/listeners", config))

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.pharos.core.access.User;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Resource;
 import dev.pharos.server.api.endpoint.Access;
 import dev.pharos.server.api.endpoint.AccessTokens;
 import dev.pharos.server.api.endpoint.Api;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Recognizes callers by a token, in the header {@code Authorization} or {@code accessToken} or in
@@ -96,6 +98,20 @@ public record HttpAuthenticator(
                     : user(call, token, operation.api())
                             .thenApply(user -> checked(user, operation, context));
         };
+    }
+
+    /**
+     * Returns what the sender of a call may read, at an endpoint that needs no login. Without a
+     * token, that is everything if clients need no login, and otherwise nothing.
+     */
+    public Predicate<Resource> mayRead(HttpCall call) {
+        try {
+            return AccessTokens.of(call)
+                    .map(token -> access.mayRead(new Caller("", "", "", userOf(token))))
+                    .orElse(_ -> !settings.clients());
+        } catch (FaultException _) {
+            return _ -> false; // an invalid token must not fail a health check
+        }
     }
 
     private CompletionStage<String> user(HttpCall call, Optional<String> token, Api api) {

@@ -21,7 +21,6 @@ import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.ClientDirectory.ClientInterests;
 import dev.pharos.server.spi.ClientDirectory.Program;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,7 +36,8 @@ import java.util.concurrent.CompletionStage;
  * Finds out what programs have registered, subscribe to and listen to.
  *
  * <p>A connection tells which program registers over it. A registration over HTTP tells nothing but
- * the address of the instance: it counts for the program there if there is only one.
+ * the address of the instance, and anybody may have sent it. So such registrations have an entry of
+ * their own for each address.
  */
 public record ClientSearch(ClientDirectory clients, InstanceService instances)
         implements Endpoints {
@@ -45,7 +45,11 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
     private static final Comparator<Program> ORDER =
             comparing((Program one) -> one.app().isEmpty())
                     .thenComparing(Program::app)
-                    .thenComparing(one -> AddressOrder.key(one.ip()));
+                    .thenComparing(one -> AddressOrder.key(one.ip()))
+                    .thenComparing(Program::connection);
+
+    /** Takes the place of a connection in the entry for the registrations of an address. */
+    private static final String BY_ADDRESS = "by-address";
 
     private static final Param<String> SEARCH =
             text("search").about("part of an address or application").or("");
@@ -65,11 +69,10 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
                 .thenCombine(
                         instances.published(),
                         (connected, registered) -> {
-                            ProgramsByAddress programs = new ProgramsByAddress(connected);
                             Set<Program> all = new HashSet<>(connected);
                             registered.stream()
                                     .filter(one -> isByAddress(one) && ip(one).contains(search))
-                                    .forEach(one -> all.add(programs.at(ip(one))));
+                                    .forEach(one -> all.add(byAddress(one)));
                             List<Program> sorted = all.stream().sorted(ORDER).toList();
                             return describe(Page.of(sorted, request.get(PAGE)), registered);
                         })
@@ -103,6 +106,9 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
             Details program = details.get(Program.of(one.client()));
             if (program != null) {
                 program.agents().add(one.client().agent());
+                if (one.client().isGrpc()) {
+                    program.grpcPorts().add(String.valueOf(one.client().port()));
+                }
                 program.subscribed().addAll(one.services());
                 program.listened().putAll(one.configs());
             }
@@ -115,10 +121,9 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
             List<PublishedService> registered) {
         Map<String, Program> connections = new HashMap<>();
         found.forEach(one -> connections.put(one.client().id(), Program.of(one.client())));
-        ProgramsByAddress programs = new ProgramsByAddress(connections.values());
         for (PublishedService one : registered) {
             Program program =
-                    isByAddress(one) ? programs.at(ip(one)) : connections.get(one.client().value());
+                    isByAddress(one) ? byAddress(one) : connections.get(one.client().value());
             Details known = program == null ? null : details.get(program);
             if (known != null) {
                 known.registered().add(one.service());
@@ -135,30 +140,26 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
         return registered.instances().getFirst().ip();
     }
 
-    /** The programs at each IP address. */
-    private static final class ProgramsByAddress {
-        private final Map<String, Set<Program>> programs = new HashMap<>();
-
-        ProgramsByAddress(Collection<Program> all) {
-            all.forEach(one -> programs.computeIfAbsent(one.ip(), _ -> new HashSet<>()).add(one));
-        }
-
-        /** Returns the only program at an address, or one without a name. */
-        Program at(String ip) {
-            Set<Program> there = programs.getOrDefault(ip, Set.of());
-            return there.size() == 1 ? there.iterator().next() : new Program(ip, "");
-        }
+    private static Program byAddress(PublishedService registered) {
+        return new Program(ip(registered), "", BY_ADDRESS);
     }
 
     /** Client program, with the services and configurations that it uses. */
     private record Details(
             Program program,
             Set<String> agents,
+            Set<String> grpcPorts,
             Set<ServiceName> registered,
             Set<ServiceName> subscribed,
             Map<ConfigKey, String> listened) {
         Details(Program program) {
-            this(program, new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
+            this(
+                    program,
+                    new TreeSet<>(),
+                    new TreeSet<>(),
+                    new TreeSet<>(),
+                    new TreeSet<>(),
+                    new TreeMap<>());
         }
 
         /**
@@ -183,7 +184,9 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
     private static void write(JsonWriter json, Details details) {
         json.text("ip", details.program().ip())
                 .text("app", details.program().app())
-                .text("agent", details.versions());
+                .text("agent", details.versions())
+                .flag("byAddress", details.program().connection().equals(BY_ADDRESS))
+                .texts("grpcPorts", List.copyOf(details.grpcPorts()));
         json.objects("registered", details.registered(), ClientSearch::write);
         json.objects("subscribed", details.subscribed(), ClientSearch::write);
         json.objects(

@@ -236,6 +236,7 @@ public record ConsoleServiceEndpoints(
                 .number("callableCount", callableCount(view))
                 .number("disabledCount", all.stream().filter(one -> !one.enabled()).count())
                 .number("unhealthyCount", all.stream().filter(one -> !one.healthy()).count())
+                .number("persistentCount", all.stream().filter(one -> !one.ephemeral()).count())
                 .flag("isProtected", InstanceFilter.ALL.of(view).isProtected());
     }
 
@@ -261,6 +262,10 @@ public record ConsoleServiceEndpoints(
                 (json, one) -> {
                     InstanceJson.membersWithoutId(json, view.name(), one);
                     writeCheck(json, requireNonNull(checked.get(one)).toCompletableFuture().join());
+                    // Every other ephemeral instance has a record of its heartbeats.
+                    json.flag(
+                            "ownedByConnection",
+                            one.ephemeral() && !contacts.join().containsKey(one.address()));
                     Optional.ofNullable(contacts.join().get(one.address()))
                             .ifPresent(contact -> writeContact(json, contact));
                     Optional.ofNullable(overrides.get(one.address()))

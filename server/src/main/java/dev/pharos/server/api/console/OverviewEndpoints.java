@@ -1,6 +1,7 @@
 package dev.pharos.server.api.console;
 
 import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 
 import dev.pharos.core.access.Permission;
 import dev.pharos.server.api.endpoint.Endpoint;
@@ -10,10 +11,10 @@ import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.FindingJson;
 import dev.pharos.server.api.response.Results;
+import dev.pharos.server.service.ReadableCounts;
 import dev.pharos.server.service.account.AccountService;
-import dev.pharos.server.service.naming.ServiceCatalogService;
+import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.ClientDirectory;
-import dev.pharos.server.spi.ClientDirectory.Program;
 import dev.pharos.server.spi.ClientDirectory.PushReport;
 import dev.pharos.server.spi.ClientDirectory.PushSample;
 import dev.pharos.server.spi.ClusterView;
@@ -22,17 +23,12 @@ import dev.pharos.server.spi.Subscriber;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/**
- * State of the whole cluster as the web console shows it. Nacos has no such endpoints.
- *
- * @param configCount number of configurations in all namespaces
- */
+/** State of the whole cluster as the web console shows it. Nacos has no such endpoints. */
 public record OverviewEndpoints(
-        ServiceCatalogService catalog,
-        IntSupplier configCount,
+        ReadableCounts counts,
+        DataAge dataAge,
         ClusterView view,
         Supplier<WriteRefusals> refusals,
         ClientDirectory clients,
@@ -49,34 +45,43 @@ public record OverviewEndpoints(
                         .immediate(_ -> ChangeStreams.response(changes.stream())),
                 get(USER, "Shows the numbers of services, configurations, clients and pushes")
                         .at("/v3/console/ops/overview")
-                        .async(
-                                _ ->
-                                        clients.programs("")
-                                                .thenCombine(clients.pushes(), this::overview)),
+                        .takes(NAMESPACE)
+                        .blocking(this::overview),
                 get(USER, "Shows the nodes, the findings, and why changes are refused")
                         .at("/v3/console/ops/cluster")
                         .async(
-                                _ ->
+                                r ->
                                         clients.resources()
                                                 .thenCombine(clients.loads(), NodeStatusJson::new)
-                                                .thenApply(this::cluster)),
+                                                .thenApply(nodes -> cluster(r.caller(), nodes))),
                 get(USER, "Shows the permissions of the caller")
                         .at("/v3/console/ops/rights")
                         .immediate(this::rights));
     }
 
-    private HttpResponse overview(List<Program> programs, List<PushReport> pushes) {
-        ServiceCatalogService.Counts counts = catalog.counts();
+    /** Only administrators see slow subscribers, because these may use any namespace. */
+    private HttpResponse overview(Request request) {
+        Caller caller = request.caller();
+        var programs = clients.programs("").toCompletableFuture();
+        List<PushReport> pushes = clients.pushes().toCompletableFuture().join();
         List<Subscriber> slow =
-                pushes.stream().flatMap(one -> one.slow().stream()).distinct().toList();
+                counts.access().isAdmin(caller)
+                        ? pushes.stream().flatMap(one -> one.slow().stream()).distinct().toList()
+                        : List.of();
+        ReadableCounts.Counts inNamespace = counts.in(caller, request.get(NAMESPACE));
         return Results.object(
                 json ->
-                        json.number("services", counts.services())
-                                .number("instances", counts.instances())
-                                .number("configs", configCount.getAsInt())
-                                .number("clients", programs.size())
+                        writeCounts(json, counts.inAllNamespaces(caller))
+                                .object("inNamespace", members -> writeCounts(members, inNamespace))
+                                .number("clients", programs.join().size())
                                 .objects("pushes", sum(pushes), OverviewEndpoints::writeSample)
                                 .objects("slow", slow, OverviewEndpoints::writeClient));
+    }
+
+    private static JsonWriter writeCounts(JsonWriter json, ReadableCounts.Counts counts) {
+        return json.number("services", counts.services())
+                .number("instances", counts.instances())
+                .number("configs", counts.configs());
     }
 
     /** Adds up the samples of all nodes, the newest ones first, since some run for longer. */
@@ -114,14 +119,21 @@ public record OverviewEndpoints(
                 .text("agent", client.agent());
     }
 
-    private HttpResponse cluster(NodeStatusJson nodes) {
+    private HttpResponse cluster(Caller caller, NodeStatusJson nodes) {
         return Results.object(
                 json -> {
                     nodes.write(json, view.now());
                     refusals.get().write(json);
                     view.whyNoLeader()
                             .ifPresent(reason -> json.text("noLeaderZh", reason.chinese()));
-                    json.objects("findings", findings.now(), FindingJson::write);
+                    dataAge.withoutLeader()
+                            .ifPresent(age -> json.number("noLeaderMillis", age.toMillis()));
+                    dataAge.withoutDatabase()
+                            .ifPresent(age -> json.number("noDatabaseMillis", age.toMillis()));
+                    json.objects(
+                            "findings",
+                            findings.shownTo(counts.access().mayRead(caller)),
+                            FindingJson::write);
                 });
     }
 

@@ -11,6 +11,7 @@ import dev.pharos.server.api.json.JsonWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -18,8 +19,10 @@ import java.util.function.Supplier;
  * them. Source: Nacos 2.5.1.
  *
  * @param figures returns the page for Prometheus and may block; absent when it is switched off
+ * @param health returns the health with those findings that the sender of a call may see
  */
-public record ActuatorEndpoints(Optional<Supplier<HttpResponse>> figures, NodeHealth health)
+public record ActuatorEndpoints(
+        Optional<Supplier<HttpResponse>> figures, Function<HttpCall, NodeHealth> health)
         implements Endpoints {
     private static final String TYPE = "application/vnd.spring-boot.actuator.v3+json";
 
@@ -33,14 +36,11 @@ public record ActuatorEndpoints(Optional<Supplier<HttpResponse>> figures, NodeHe
         all.add(
                 get(ANYONE, "Shows the health of the node, with its findings")
                         .at("/actuator/health")
-                        .immediate(_ -> HttpResponse.of(200, TYPE, health.all())));
+                        .immediate(r -> HttpResponse.of(200, TYPE, health.apply(r.call()).all())));
         all.add(
                 get(ANYONE, "Answers 503 while durable writes are refused")
                         .at("/actuator/health/durable")
-                        .immediate(
-                                _ ->
-                                        HttpResponse.of(
-                                                health.durableCode(), TYPE, health.durable())));
+                        .immediate(r -> durable(health.apply(r.call()))));
         if (figures.isPresent()) {
             all.add(
                     get(ANYONE, "Returns the metrics for Prometheus")
@@ -48,6 +48,10 @@ public record ActuatorEndpoints(Optional<Supplier<HttpResponse>> figures, NodeHe
                             .blocking(_ -> figures.get().get()));
         }
         return all;
+    }
+
+    private static HttpResponse durable(NodeHealth now) {
+        return HttpResponse.of(now.durableCode(), TYPE, now.durable());
     }
 
     private HttpResponse index(Request request) {

@@ -2,6 +2,7 @@ package dev.pharos.server.cli.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.server.api.console.DataAge;
 import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
@@ -60,6 +62,7 @@ public final class NodeClient {
     private String token = "";
     private Optional<ClientTls> tls = Optional.empty();
     private boolean isOwnNode;
+    private Consumer<String> staleWarning = _ -> {};
     private @Nullable SSLSocketFactory sockets;
 
     /**
@@ -116,6 +119,12 @@ public final class NodeClient {
     /** Sends a token with every request. */
     public NodeClient withToken(Optional<String> other) {
         token = other.orElse("");
+        return this;
+    }
+
+    /** Passes on the first warning of the node that its data may be out of date. */
+    public NodeClient withStaleWarning(Consumer<String> warning) {
+        staleWarning = warning;
         return this;
     }
 
@@ -360,6 +369,11 @@ public final class NodeClient {
                 connection.getOutputStream().write(form.getBytes(UTF_8));
             }
             Response response = new Response(connection.getResponseCode(), body(connection));
+            String warning = connection.getHeaderField(DataAge.HEADER);
+            if (warning != null) {
+                staleWarning.accept(warning);
+                staleWarning = _ -> {};
+            }
             return isAtRoot(response) ? ask(method, path, headers, form) : response;
         } catch (IOException e) {
             throw silent(e);

@@ -22,6 +22,7 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Resource;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.service.NamespaceReads;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.spi.Caller;
@@ -52,6 +53,7 @@ public final class ConfigService {
     private final ConfigValidator validator;
     private final ConfigWriter writer;
     private final ConfigStateMachine stateMachine;
+    private final NamespaceReads reads = new NamespaceReads();
     private final PushDispatcher dispatcher;
     private final SearchCache searches;
 
@@ -233,6 +235,7 @@ public final class ConfigService {
     public Optional<ConfigView.SelectedVersion> select(
             Caller caller, ConfigKey key, ConfigReader reader) {
         writer.access().requireRead(caller, key);
+        reads.record(key.namespace(), caller);
         Optional<Fault> fault =
                 validator
                         .key(key)
@@ -408,6 +411,10 @@ public final class ConfigService {
                 .filter(view -> view.formal().isEmpty())
                 .filter(view -> names.test(view.key()) && isReadable(caller, view.key()))
                 .toList();
+    }
+
+    public NamespaceReads reads() {
+        return reads;
     }
 
     /** Returns the formal version with an id from a search result. */

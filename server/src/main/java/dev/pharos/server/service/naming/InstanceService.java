@@ -17,6 +17,7 @@ import dev.pharos.core.naming.PersistentCommand.Persist;
 import dev.pharos.core.naming.PersistentCommand.Unpersist;
 import dev.pharos.core.naming.PublishedService;
 import dev.pharos.core.naming.ServiceView;
+import dev.pharos.server.service.NamespaceReads;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.EncodedValue;
@@ -33,7 +34,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Registers, renews and deregisters instances for all client protocols. The only place that checks
@@ -42,6 +46,7 @@ import java.util.stream.Stream;
  * <p>Fails: every stage with {@code FaultException}. Thread: any; never blocks.
  */
 public final class InstanceService {
+    private static final Logger LOG = LoggerFactory.getLogger(InstanceService.class);
     private static final Duration DISCONNECT_RETRY_DELAY = Duration.ofMillis(200);
 
     /** Instances that one client registers for a service. */
@@ -53,6 +58,7 @@ public final class InstanceService {
     private final NamingWriter writer;
     private final NamingStateMachine stateMachine;
     private final InstanceIdGenerator ids;
+    private final NamespaceReads reads = new NamespaceReads();
     private final Set<ClientId> connections = ConcurrentHashMap.newKeySet();
     private volatile boolean ignoresDisconnects;
 
@@ -226,7 +232,10 @@ public final class InstanceService {
                 : writer.append(caller, adjustOverride);
     }
 
-    /** Deregisters the instance at an address; no effect if there is none. */
+    /**
+     * Deregisters the instance at an address. As in Nacos, this succeeds without effect if there is
+     * none, or if a gRPC connection has registered it.
+     */
     public CompletionStage<Void> deregister(
             Caller caller, ServiceName service, String ip, int port, boolean isEphemeral) {
         writer.access().requireWrite(caller, service);
@@ -234,7 +243,35 @@ public final class InstanceService {
             return writer.append(caller, new Unpersist(service, ip, port));
         }
         ClientId client = ClientId.address(ip, port, true);
-        return writer.append(caller, new Deregister(service, client, runtime.steadyMillis()));
+        return writer.append(caller, new Deregister(service, client, runtime.steadyMillis()))
+                .thenRun(() -> logIfHeldByConnection(caller, service, ip, port));
+    }
+
+    private void logIfHeldByConnection(Caller caller, ServiceName service, String ip, int port) {
+        Supplier<Optional<Instance>> listed =
+                () ->
+                        stateMachine
+                                .find(service)
+                                .flatMap(view -> view.value().instances().findEphemeral(ip, port));
+        Optional<Instance> kept = listed.get();
+        if (kept.isEmpty()) {
+            return;
+        }
+        var _ =
+                stateMachine
+                        .contacts(service, List.of(kept.get().address()))
+                        .thenAccept(
+                                heartbeats -> {
+                                    if (heartbeats.isEmpty() && listed.get().isPresent()) {
+                                        LOG.warn(
+                                                "not deregistered, because a gRPC client owns it"
+                                                    + " (pharos service disable stops calls to it):"
+                                                    + " service={} instance={} by={}",
+                                                service,
+                                                kept.get().address(),
+                                                caller);
+                                    }
+                                });
     }
 
     /**
@@ -402,6 +439,10 @@ public final class InstanceService {
         return known.isPresent() ? known.get() : new EncodedValue<>(ServiceView.empty(service));
     }
 
+    public NamespaceReads reads() {
+        return reads;
+    }
+
     /** Returns whether the name is valid. */
     public boolean isValidName(ServiceName service) {
         return validator.service(service).isEmpty();
@@ -417,6 +458,7 @@ public final class InstanceService {
      */
     public ServiceList query(Caller caller, ServiceName service, String clusters) {
         writer.access().requireRead(caller, service);
+        reads.record(service.namespace(), caller);
         Optional<Fault> ofClusters =
                 validator
                         .clusterList(clusters)

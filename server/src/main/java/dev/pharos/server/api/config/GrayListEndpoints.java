@@ -1,0 +1,69 @@
+package dev.pharos.server.api.config;
+
+import static dev.pharos.server.api.endpoint.Access.USER;
+import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
+import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
+import static dev.pharos.server.api.endpoint.Field.text;
+
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.server.api.endpoint.Api;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.Responses;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.service.Page;
+import dev.pharos.server.service.config.ConfigSearch;
+import dev.pharos.server.service.config.GrayListService;
+import java.util.List;
+
+/**
+ * Lists the configurations that have gray releases. Nacos has no such list, and its searches leave
+ * out a configuration that has only gray releases.
+ */
+public record GrayListEndpoints(GrayListService grays) implements Endpoints {
+    private static final Param<ConfigSearch> SEARCH =
+            Param.of(
+                    NAMESPACE,
+                    text("dataId").or(""),
+                    text("groupName").or("").in(Api.CONFIG_V1, text("group").or("")),
+                    (namespace, dataId, group) ->
+                            new ConfigSearch(
+                                    namespace, dataId, group, "", List.of(), List.of(), true));
+    private static final Param<Boolean> WITHOUT_FORMAL =
+            text("withoutFormal")
+                    .about("only those that have no version for all clients")
+                    .flag()
+                    .or(false);
+
+    /** The path in v1 lets {@code pharos config list} work with the same login as its search. */
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                get(USER, "Lists the configurations that have gray releases")
+                        .at("/v1/cs/configs/grays", "/v3/console/ops/config/grays")
+                        .takes(SEARCH, WITHOUT_FORMAL, PAGE)
+                        .blocking(this::list));
+    }
+
+    private HttpResponse list(Request request) {
+        List<ConfigView> found =
+                grays.find(request.caller(), request.get(SEARCH)).stream()
+                        .filter(view -> !request.get(WITHOUT_FORMAL) || view.formal().isEmpty())
+                        .toList();
+        Page<ConfigView> page = Page.of(found, request.get(PAGE));
+        return Responses.object(
+                request, json -> Results.pageMembers(json, page, GrayListEndpoints::write));
+    }
+
+    private static void write(JsonWriter json, ConfigView view) {
+        json.text("namespaceId", view.key().namespace().id())
+                .text("groupName", view.key().group())
+                .text("dataId", view.key().dataId())
+                .flag("hasFormal", view.formal().isPresent())
+                .texts("grayNames", view.grays().stream().map(gray -> gray.rule().name()).toList());
+    }
+}

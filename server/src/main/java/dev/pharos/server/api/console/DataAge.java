@@ -1,0 +1,101 @@
+package dev.pharos.server.api.console;
+
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.http.Route;
+import dev.pharos.server.spi.NodeRuntime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * Measures for how long this node has been cut off from the leader or from its database, and tells
+ * callers that its data may be out of date.
+ *
+ * <p>Thread: any; never blocks.
+ */
+public final class DataAge {
+    /** Header of the responses of a node that is cut off. Its value is a text for people. */
+    public static final String HEADER = "Pharos-Out-Of-Date";
+
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+
+    /** A shorter interruption, such as an election, is not reported. */
+    private static final Duration REPORTED_AFTER = Duration.ofSeconds(2);
+
+    private final NodeRuntime runtime;
+    private final Supplier<WriteRefusals> refusals;
+    private volatile OptionalLong leaderLostNanos = OptionalLong.empty();
+    private volatile OptionalLong databaseLostNanos = OptionalLong.empty();
+
+    public DataAge(NodeRuntime runtime, Supplier<WriteRefusals> refusals) {
+        this.runtime = runtime;
+        this.refusals = refusals;
+    }
+
+    /** Starts to look at the leader and the database twice a second. */
+    public void start() {
+        WriteRefusals now = refusals.get();
+        leaderLostNanos = lostSince(leaderLostNanos, now.cluster().isPresent());
+        databaseLostNanos = lostSince(databaseLostNanos, now.database().isPresent());
+        runtime.after(INTERVAL, runtime.tasks(), this::start);
+    }
+
+    private OptionalLong lostSince(OptionalLong before, boolean isLost) {
+        return isLost ? OptionalLong.of(before.orElseGet(runtime::nanos)) : OptionalLong.empty();
+    }
+
+    private Optional<Duration> age(OptionalLong lostNanos) {
+        if (lostNanos.isEmpty()) {
+            return Optional.empty();
+        }
+        Duration age = Duration.ofNanos(runtime.nanos() - lostNanos.getAsLong());
+        return age.compareTo(REPORTED_AFTER) < 0 ? Optional.empty() : Optional.of(age);
+    }
+
+    /** Returns for how long this node has had no leader; empty if it has one. */
+    public Optional<Duration> withoutLeader() {
+        return age(leaderLostNanos);
+    }
+
+    /** Returns for how long this node has been unable to use its database; empty if it can. */
+    public Optional<Duration> withoutDatabase() {
+        return age(databaseLostNanos);
+    }
+
+    /** Returns a route whose responses have the {@link #HEADER} while this node is cut off. */
+    public Route over(Route route) {
+        return route.servedBy(
+                call -> {
+                    CompletionStage<HttpResponse> response = route.handler().serve(call);
+                    return leaderLostNanos.isEmpty() && databaseLostNanos.isEmpty()
+                            ? response
+                            : response.thenApply(this::marked);
+                });
+    }
+
+    private HttpResponse marked(HttpResponse response) {
+        List<String> sentences = new ArrayList<>();
+        withoutLeader()
+                .ifPresent(
+                        age ->
+                                sentences.add(
+                                        "This node has had no leader for "
+                                                + age.toSeconds()
+                                                + " s, so its data may be out of date. Persistent"
+                                                + " instances keep their last known health."));
+        withoutDatabase()
+                .ifPresent(
+                        age ->
+                                sentences.add(
+                                        "This node has been unable to use its database for "
+                                                + age.toSeconds()
+                                                + " s, so its configurations may be out of date."));
+        return sentences.isEmpty()
+                ? response
+                : response.withHeader(HEADER, String.join(" ", sentences));
+    }
+}

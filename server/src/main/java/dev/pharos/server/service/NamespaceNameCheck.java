@@ -1,0 +1,147 @@
+package dev.pharos.server.service;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.pharos.core.config.NamespaceDefinition;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Resource;
+import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.FindingWatch;
+import dev.pharos.server.spi.Findings;
+import dev.pharos.server.spi.Findings.Finding;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.Phrase;
+import dev.pharos.server.state.NamingStateMachine;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Reports clients that use the name of a namespace in place of its id. Such a client gets no error:
+ * it finds an empty namespace.
+ *
+ * <p>A client that listens, subscribes or has registered is reported while it does so. A client
+ * that only reads is reported until its address reads with the id, or for five minutes after its
+ * last read.
+ *
+ * <p>Limit: {@value #CLIENTS_MAX} addresses for each namespace. Thread: checks run one at a time.
+ */
+public final class NamespaceNameCheck {
+    private static final int CLIENTS_MAX = 10;
+    private static final Duration AFTER_READ = Duration.ofMinutes(5);
+
+    /** Covers the pause between two long polls. */
+    private static final Duration AFTER_SUBSCRIPTION = Duration.ofSeconds(3);
+
+    private final NodeRuntime runtime;
+    private final Supplier<List<NamespaceDefinition>> namespaces;
+    private final NamingStateMachine naming;
+    private final PushDispatcher dispatcher;
+    private final List<NamespaceReads> reads;
+
+    /** For each name in use, the addresses of its clients and the end of their reports in nanos. */
+    private final Map<Namespace, Map<String, Long>> clients = new TreeMap<>();
+
+    public NamespaceNameCheck(
+            NodeRuntime runtime,
+            Supplier<List<NamespaceDefinition>> namespaces,
+            NamingStateMachine naming,
+            PushDispatcher dispatcher,
+            List<NamespaceReads> reads) {
+        this.runtime = runtime;
+        this.namespaces = namespaces;
+        this.naming = naming;
+        this.dispatcher = dispatcher;
+        this.reads = List.copyOf(reads);
+    }
+
+    /** Starts to check once a second. */
+    public FindingWatch start(Findings findings) {
+        return FindingWatch.start(runtime, findings, 1, this::check);
+    }
+
+    private List<Finding> check() {
+        Map<Namespace, Namespace> ids = idsByName();
+        clients.keySet().retainAll(ids.keySet());
+        addReaders(ids);
+        if (!ids.isEmpty()) {
+            addSubscribers(ids.keySet());
+            ids.keySet().forEach(this::addProviders);
+        }
+        long now = runtime.nanos();
+        clients.values().forEach(addresses -> addresses.values().removeIf(end -> end - now < 0));
+        clients.values().removeIf(Map::isEmpty);
+        List<Finding> found = new ArrayList<>();
+        ids.forEach(
+                (name, id) -> {
+                    Map<String, Long> addresses = clients.get(name);
+                    if (addresses != null) {
+                        found.add(finding(name, id, List.copyOf(addresses.keySet())));
+                    }
+                });
+        return found;
+    }
+
+    /** Returns the id for each name of a namespace, unless that name is also an id. */
+    private Map<Namespace, Namespace> idsByName() {
+        List<NamespaceDefinition> all = namespaces.get();
+        Map<Namespace, Namespace> ids = new TreeMap<>();
+        all.forEach(one -> ids.putIfAbsent(Namespace.of(one.name()), one.namespace()));
+        all.forEach(one -> ids.remove(one.namespace()));
+        ids.remove(Namespace.PUBLIC);
+        return ids;
+    }
+
+    private void addReaders(Map<Namespace, Namespace> ids) {
+        // An id is watched only while its name is in use, to see which clients were fixed.
+        Set<Namespace> watched = new HashSet<>(ids.keySet());
+        clients.keySet().forEach(name -> watched.add(requireNonNull(ids.get(name))));
+        List<NamespaceReads.Reader> readers =
+                reads.stream().flatMap(one -> one.drain(watched).stream()).toList();
+        clients.forEach(
+                (name, addresses) ->
+                        readers.stream()
+                                .filter(reader -> reader.namespace().equals(ids.get(name)))
+                                .forEach(reader -> addresses.remove(reader.ip())));
+        readers.stream()
+                .filter(reader -> ids.containsKey(reader.namespace()))
+                .forEach(reader -> add(reader.namespace(), reader.ip(), AFTER_READ));
+    }
+
+    private void addSubscribers(Set<Namespace> names) {
+        dispatcher
+                .addressesIn(names)
+                .toCompletableFuture()
+                .completeOnTimeout(Map.of(), 1, TimeUnit.SECONDS)
+                .join()
+                .forEach((name, ips) -> ips.forEach(ip -> add(name, ip, AFTER_SUBSCRIPTION)));
+    }
+
+    private void addProviders(Namespace name) {
+        naming.services(name).stream()
+                .flatMap(view -> view.value().instances().stream())
+                .forEach(instance -> add(name, instance.ip(), AFTER_SUBSCRIPTION));
+    }
+
+    private void add(Namespace name, String ip, Duration reported) {
+        Map<String, Long> addresses = clients.computeIfAbsent(name, _ -> new TreeMap<>());
+        if (addresses.size() < CLIENTS_MAX || addresses.containsKey(ip)) {
+            addresses.put(ip, runtime.nanos() + reported.toNanos());
+        }
+    }
+
+    private static Finding finding(Namespace name, Namespace id, List<String> addresses) {
+        FindingKind kind = FindingKind.NAMESPACE_NAME_USED;
+        return kind.at(name.id(), Phrase.list(addresses), id.id())
+                .naming(
+                        List.of(Resource.configs(id)),
+                        kind.at(Findings.HIDDEN, Findings.HIDDEN, Findings.HIDDEN));
+    }
+}

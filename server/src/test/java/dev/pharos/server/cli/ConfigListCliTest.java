@@ -1,0 +1,37 @@
+package dev.pharos.server.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ConfigListCliTest {
+    @Test
+    void marksGrayReleasesAndPrintsHowToStopThoseOfARemovedConfiguration(@TempDir Path folder)
+            throws Exception {
+        try (CliNode at = new CliNode(folder)) {
+            for (String dataId : List.of("plain", "tried", "removed")) {
+                at.publish("", "g", dataId, "all");
+            }
+            at.publish("", "g", "tried", "some", "tag", "canary");
+            at.publish("", "g", "removed", "some", "tag", "canary");
+            at.running().ask("DELETE", "/v1/cs/configs?dataId=removed&group=g", "");
+
+            CliNode.Result list = CliNode.run("config list --server %", at.base()).exits(0);
+            assertThat(list.out())
+                    .containsPattern("(?m)plain +text +3$")
+                    .containsPattern("tried +text +3 +tag_canary")
+                    .containsPattern("removed +- +- +- +only tag_canary");
+            String stop = "config gray removed --group g --namespace public --stop --tag canary";
+            assertThat(list.err()).contains("pharos " + stop);
+            assertThat(at.as("ann", "config list --data-id t* --json").json().objects("grays"))
+                    .map(one -> one.text("dataId", ""))
+                    .containsExactly("tried");
+
+            at.as("ann", stop).exits(0);
+            assertThat(at.as("ann", "config list").out()).doesNotContain("removed");
+        }
+    }
+}
