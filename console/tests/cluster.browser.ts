@@ -60,14 +60,32 @@ test('the page of another node shows the new leader, and then the lost majority'
   await page.getByText(`their listeners are not counted: ${before}`).waitFor();
   await page.getByRole('link', { name: 'Cluster' }).click();
 
+  // The port of the surviving node stands for a provider that is healthy.
+  const provider = `serviceName=db&ip=127.0.0.1&port=${new URL(other.url).port}&ephemeral=false`;
+  await vi.waitUntil(
+    async () => (await fetch(`${other.url}v1/ns/instance?${provider}`, { method: 'POST' })).ok,
+    WAIT,
+  );
+
   process.kill(all.find((node) => node !== leader && node !== other)?.pid ?? NaN, 'SIGKILL');
   await page.getByText('pharos restore last.backup --force').first().waitFor();
   await page.getByRole('link', { name: 'Services' }).click();
   const banner = page.locator('[data-refused=all]');
   await banner.getByText('Configurations, namespaces, persistent instances').waitFor();
+  await banner.getByText(/out of date since .* ago/).waitFor();
+  await page.getByText('(last known health)').waitFor();
+  await page.getByRole('link', { name: 'db', exact: true }).click();
+  await page.getByText(/Health unknown. Last known, at .*: Healthy/).waitFor();
+  await screenshot(page, 'no-majority-service');
   await page.getByRole('button', { name: '中文' }).click();
   await page.getByRole('link', { name: '集群' }).click();
   await banner.getByText('3 个节点中 1 个可达，至少需要 2 个').waitFor();
   await screenshot(page, 'no-majority-zh');
   await expect.poll(() => banner.innerText(), WAIT).not.toMatch(/[a-z]{3}/i);
+
+  process.kill(other.pid, 'SIGKILL');
+  await page.locator('[data-offline]').getByText('页面上的数据可能已过期').waitFor();
+  await page.getByText('各节点的状态未知').waitFor();
+  expect(await page.getByText('3 个节点中 1 个可达', { exact: true }).count()).toBe(0);
+  await screenshot(page, 'offline-zh');
 });

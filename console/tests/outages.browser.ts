@@ -41,6 +41,7 @@ test('a database that is away is a banner on every page', async () => {
     await banner.getByText('cannot be changed now, because of the database').waitFor();
   }
   await page.getByText('Some changes are refused now').waitFor();
+  await banner.getByText(/out of date since .* ago/).waitFor();
   await screenshot(page, 'database-away');
   await page.getByRole('button', { name: '中文' }).click();
   await banner.getByText('请在数据库恢复后重试').waitFor();

@@ -7,6 +7,10 @@ export interface Client {
   ip: string;
   app: string;
   agent: string;
+  /** Whether this is no program, but the instances at an address that were registered without gRPC. */
+  byAddress: boolean;
+  /** The client's ports of its gRPC connections. */
+  grpcPorts: string[];
   registered: ClientService[];
   subscribed: ClientService[];
   listened: ClientConfig[];

@@ -4,7 +4,11 @@ import type { ClusterStatus, Namespace, ServerState } from './types';
 
 export const readState = (): Promise<ServerState> => callBare('GET', '/v3/console/server/state');
 
-export const readCluster = (): Promise<ClusterStatus> => call('GET', '/v3/console/ops/cluster');
+/** The console notices a node that hangs by this request, so it gives up early. */
+const CLUSTER_SILENCE_MILLIS = 10_000;
+
+export const readCluster = (): Promise<ClusterStatus> =>
+  call('GET', '/v3/console/ops/cluster', { silenceMillis: CLUSTER_SILENCE_MILLIS });
 
 const NAMESPACE = '/v3/console/core/namespace';
 

@@ -9,6 +9,7 @@ import type {
   DeletedConfig,
   Export,
   GrayClients,
+  GrayConfig,
   GrayRelease,
   ImportPreview,
   ImportResult,
@@ -37,6 +38,10 @@ export const listConfigs = (
   signal?: AbortSignal,
 ): Promise<Page<ConfigSummary>> =>
   call('GET', `${OPS}/list`, { query: filter, ...(signal ? { signal } : {}) });
+
+/** Lists the configurations that have gray releases, but no version for all clients. */
+export const listGrayOnly = (namespaceId: string, pageSize: number): Promise<Page<GrayConfig>> =>
+  call('GET', `${OPS}/grays`, { query: { namespaceId, withoutFormal: true, pageSize } });
 
 export const listDeleted = (filter: ConfigFilter): Promise<Page<DeletedConfig>> =>
   call('GET', `${OPS}/deleted`, { query: filter });

@@ -1,4 +1,5 @@
 import { call } from './http';
 import type { Overview } from './types';
 
-export const readOverview = (): Promise<Overview> => call('GET', '/v3/console/ops/overview');
+export const readOverview = (namespaceId: string): Promise<Overview> =>
+  call('GET', '/v3/console/ops/overview', { query: { namespaceId } });

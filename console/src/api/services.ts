@@ -69,6 +69,8 @@ export interface ListedInstance extends Instance {
   /** Without a time if no node that answers has received one. */
   lastHeartbeat?: { time?: number };
   lastCheck?: CheckResult & { time: number };
+  /** Whether a gRPC client has registered it, so that nobody else can deregister it. */
+  ownedByConnection: boolean;
 }
 
 interface InstancePage extends Page<ListedInstance> {

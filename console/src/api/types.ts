@@ -44,6 +44,11 @@ export interface DeletedConfig extends ConfigKey, Stamp {
   grayCount: number;
 }
 
+/** Configuration with the names of its gray releases. */
+export interface GrayConfig extends ConfigKey {
+  grayNames: string[];
+}
+
 /** The editable parts of a configuration. */
 export interface ConfigFields {
   content: string;
@@ -151,6 +156,7 @@ export interface ServiceSummary extends ServiceKey {
   callableCount: number;
   disabledCount: number;
   unhealthyCount: number;
+  persistentCount: number;
   isProtected: boolean;
 }
 
@@ -253,6 +259,10 @@ export interface ClusterStatus {
   findings: Finding[];
   /** Why there is no leader, in Chinese. */
   noLeaderZh?: string;
+  /** For how long the node has had no leader; absent if it has one. */
+  noLeaderMillis?: number;
+  /** For how long the node has been unable to use its database; absent if it can. */
+  noDatabaseMillis?: number;
 }
 
 /** Reason why changes are refused: of configurations and namespaces, of all else, or both. */
@@ -267,16 +277,22 @@ export interface Finding {
   place: string;
   cause: string;
   remedy: string;
+  urgent?: boolean;
   /** Time in the format of ISO 8601. */
   since?: string;
   zh?: { cause: string; remedy: string };
 }
 
-/** Counts of the node that answers; those of pushes since its start. */
-export interface Overview {
+/** Numbers of the things that the user may read. */
+export interface Counts {
   services: number;
   instances: number;
   configs: number;
+}
+
+/** Counts in all namespaces and in the chosen one, and the pushes of the last minutes. */
+export interface Overview extends Counts {
+  inNamespace: Counts;
   clients: number;
   pushes: PushSample[];
   /** Clients that have not confirmed the last push. */

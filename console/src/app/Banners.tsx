@@ -3,11 +3,13 @@ import { Alert } from 'antd';
 import { Link, useLocation } from 'react-router';
 import { readCluster } from '../api/cluster';
 import type { Refusal } from '../api/types';
+import { Age } from '../components/Age';
 import { textOf } from '../components/Findings';
 import { configPath, pathIn, requestPath } from '../components/paths';
 import { plain } from '../components/text';
 import { useTranslation, type Text } from '../i18n';
 import { useDraftKeys, type DraftKey } from './drafts';
+import { useFreshness } from './freshness';
 import { useScope } from './session';
 
 const POLL_MILLIS = 10_000;
@@ -19,7 +21,7 @@ const REFUSED: Record<Refusal['changes'], Text> = {
   all: 'Configurations, namespaces, persistent instances, settings of services and instances, change requests, and accounts cannot be changed now.',
 };
 
-/** Says on every page which changes the node refuses, and what is wrong with its database. */
+/** Says on every page which changes the node refuses, and since when its data may be out of date. */
 export function StatusBanner() {
   const { t, language } = useTranslation();
   const { namespaceId } = useScope();
@@ -28,6 +30,24 @@ export function StatusBanner() {
     queryFn: readCluster,
     refetchInterval: POLL_MILLIS,
   });
+  const { offlineSince, noLeaderSince, noDatabaseSince } = useFreshness();
+  if (offlineSince !== undefined) {
+    return (
+      <div className="banners">
+        <Alert
+          type="error"
+          showIcon
+          data-offline
+          title={t('The node that serves this console does not answer. Trying again …')}
+          description={<Age since={offlineSince} />}
+        />
+      </div>
+    );
+  }
+  const ageOf = (changes: Refusal['changes']) => {
+    const since = changes === 'configs' ? noDatabaseSince : noLeaderSince;
+    return since !== undefined && <Age since={since} />;
+  };
   const details = <Link to={pathIn('/cluster', namespaceId)}>{t('All details')}</Link>;
   const ofDatabase = (data?.findings ?? []).filter(({ name }) =>
     /database|removals|changes-lost/.test(name),
@@ -46,7 +66,13 @@ export function StatusBanner() {
           description={
             <>
               <div>{plain((hasNoLeader && inChinese) || t.server(reason))}</div>
-              {hasNoLeader && <div>{t('Reads, ephemeral instances and pushes go on.')}</div>}
+              {hasNoLeader && (
+                <div>
+                  {t('Reads, ephemeral instances and pushes go on.')}{' '}
+                  {t('Health checks are paused: persistent instances keep their last known health.')}
+                </div>
+              )}
+              {ageOf(changes)}
             </>
           }
           action={details}

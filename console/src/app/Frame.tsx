@@ -32,6 +32,7 @@ import { useTranslation, type Text } from '../i18n';
 import { useLook } from './appearance';
 import { DraftBanner, StatusBanner } from './Banners';
 import { ErrorBoundary } from './ErrorBoundary';
+import { useFreshness } from './freshness';
 import { useLiveUpdates, type Connection } from './live';
 import { Logo } from './Logo';
 import { protectionOf, useScope, useSession } from './session';
@@ -77,6 +78,7 @@ export function Frame() {
   const { t } = useTranslation();
   const session = useSession();
   const connection = useLiveUpdates();
+  const isOffline = useFreshness().offlineSince !== undefined;
   const scope = useScope();
   const { namespaceId } = scope;
   const protection = protectionOf(scope, namespaceId);
@@ -170,7 +172,7 @@ export function Frame() {
       >
         {menu}
       </Drawer>
-      <main className="main" tabIndex={-1} aria-busy={isLoading}>
+      <main className="main" tabIndex={-1} aria-busy={isLoading} data-stale={isOffline}>
         <StatusBanner />
         <DraftBanner />
         {/* Selections and dialogs of one namespace must not live on in another. */}

@@ -63,6 +63,8 @@ export function useLiveUpdates(): Connection {
     return joinStream((news) => {
       setConnection(news.kind === 'lost' ? 'lost' : 'live');
       if (news.kind === 'event') refresh(news.event);
+      // Finds out at once whether the node is gone, or only the stream.
+      if (news.kind === 'lost' && !wasLost) refresh('cluster');
       // Changes between two streams have no event.
       if (news.kind === 'open') {
         if (wasLost) void client.invalidateQueries();

@@ -3,7 +3,9 @@ import { Alert } from 'antd';
 import { Link } from 'react-router';
 import { listTroubledServices } from '../api/services';
 import type { ClusterStatus, Finding } from '../api/types';
+import { useFreshness } from '../app/freshness';
 import { useTranslation, type Language } from '../i18n';
+import { OpenAccess, useOpenAccess } from './OpenAccess';
 import { servicePath } from './paths';
 import { plain } from './text';
 
@@ -23,13 +25,33 @@ export function Findings({ status }: { status: ClusterStatus }) {
   });
   const services = troubled.data?.pageItems ?? [];
   const more = (troubled.data?.totalCount ?? 0) - services.length;
-  if (findings.length + services.length + status.refusals.length === 0) {
+  const isOpen = useOpenAccess();
+  const isOffline = useFreshness().offlineSince !== undefined;
+  if (!isOpen && findings.length + services.length + status.refusals.length === 0) {
     return (
-      !troubled.isPending && (
+      !troubled.isPending &&
+      !isOffline && (
         <Alert type="success" showIcon title={t('Nothing needs your attention.')} />
       )
     );
   }
+  const alertOf = (finding: Finding) => (
+    <Alert
+      key={`${finding.name} ${finding.place}`}
+      type={finding.urgent ? 'error' : 'warning'}
+      showIcon
+      title={plain(textOf(finding, language).cause)}
+      description={
+        <>
+          <b>{t('What to do')}</b> {plain(textOf(finding, language).remedy)}
+          <div className="muted">
+            {plain(finding.name)} · {plain(finding.place)}
+            {finding.since && ` · ${new Date(finding.since).toLocaleString(language)}`}
+          </div>
+        </>
+      }
+    />
+  );
   return (
     <div className="findings">
       {status.refusals.length > 0 && (
@@ -39,6 +61,7 @@ export function Findings({ status }: { status: ClusterStatus }) {
           title={t('Some changes are refused now; the banner above says why.')}
         />
       )}
+      {findings.filter((one) => one.urgent).map(alertOf)}
       {services.map((one) => (
         <Alert
           key={servicePath(one)}
@@ -57,23 +80,8 @@ export function Findings({ status }: { status: ClusterStatus }) {
         />
       ))}
       {more > 0 && <span className="muted">{t('and {count} more', { count: more })}</span>}
-      {findings.map((finding) => (
-        <Alert
-          key={`${finding.name} ${finding.place}`}
-          type="warning"
-          showIcon
-          title={plain(textOf(finding, language).cause)}
-          description={
-            <>
-              <b>{t('What to do')}</b> {plain(textOf(finding, language).remedy)}
-              <div className="muted">
-                {plain(finding.name)} · {plain(finding.place)}
-                {finding.since && ` · ${new Date(finding.since).toLocaleString(language)}`}
-              </div>
-            </>
-          }
-        />
-      ))}
+      {findings.filter((one) => !one.urgent).map(alertOf)}
+      <OpenAccess />
     </div>
   );
 }

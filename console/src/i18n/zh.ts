@@ -2,11 +2,17 @@
 export const zh = {
   'A change request waits': '有变更单等待处理',
   'A configuration is published or deleted': '配置被发布或删除',
+  'A direct deletion keeps the gray releases, so their clients keep their content. A change request also ends them.':
+    '直接删除会保留灰度版本，灰度客户端仍会收到其内容。通过变更单删除则会同时停止灰度。',
   'A gray release gives these clients another content:':
     '正在灰度发布，以下客户端收到的是另一份内容：',
+  'A gRPC client owns this instance, so it stays until that client deregisters it or disconnects. A deregistration over HTTP is answered with "ok", but has no effect. Switch the instance off to stop calls to it.':
+    '该实例属于一个 gRPC 客户端，在该客户端注销它或断开连接之前会一直保留。通过 HTTP 注销会返回“ok”，但不会生效。如需停止对它的调用，请将其下线。',
   'A larger percentage keeps the clients of a smaller one. With few listeners, the share is rough.':
     '比例增大时，已选中的客户端保持不变。监听者较少时，实际比例会有偏差。',
   'A new name makes a new role.': '填写新名称即创建新角色。',
+  'A program without an application name has one row for each gRPC connection. To name a Java program, start it with -Dproject.name=NAME.':
+    '没有应用名的程序，每个 gRPC 连接各占一行。要为 Java 程序命名，请在启动时加上 -Dproject.name=名称。',
   'A service has no usable instance': '服务没有可用实例',
   'Accept contents that do not parse': '仍然接受无法解析的内容',
   Access: '权限控制',
@@ -43,6 +49,8 @@ export const zh = {
     '权重为 2 的实例得到的调用是权重为 1 的两倍；权重为 0 则没有调用。',
   'An older one': '旧版本',
   'Another content was published since you began.': '在您编辑期间，已有其他内容发布。',
+  'Anybody who reaches a node can read all configurations, change those outside protected namespaces, and change services. To require a login, give your clients accounts, and set nacos.core.auth.enabled=true on all nodes.':
+    '任何能访问节点的人都可以读取所有配置、修改受保护命名空间之外的配置，以及修改服务。如需强制登录，请为客户端创建账号，并在所有节点上设置 nacos.core.auth.enabled=true。',
   Application: '应用',
   Approve: '批准',
   'Approve request #{id}': '批准变更单 #{id}',
@@ -85,14 +93,18 @@ export const zh = {
   'Choose the password of the first administrator. Its name is nacos.':
     '请设置首个管理员的密码，用户名为 nacos。',
   Clear: '清除',
+  'Clients need no login, so anybody can still read this namespace.':
+    '客户端无需登录，因此任何人仍然可以读取该命名空间。',
+  'Clients need no login, so permissions do not apply to them.':
+    '客户端无需登录，因此权限对它们不生效。',
   Clients: '客户端',
+  'Clients of gray releases keep their content.': '灰度范围内的客户端仍使用灰度内容。',
   'Clients at': '客户端地址',
   'Clients get the instance as it has registered itself, also if it is switched off now.':
     '实例将恢复为注册时的状态，手动下线也会被撤销。',
   'Clients no longer call the instance': '实例已下线，客户端不再调用',
   'Clients of gray releases do not receive this ({count} {count:listens|listen} now).':
     '灰度范围内的客户端不会收到此内容（当前 {count} 个监听）。',
-  'Clients of gray releases keep their content.': '灰度范围内的客户端仍使用灰度内容。',
   'Clients that are no longer chosen receive the content of all others again.':
     '不再被选中的客户端将重新收到正式内容。',
   'Clients that use them are told at once that they are gone. The history stays.':
@@ -117,6 +129,7 @@ export const zh = {
     '当前无法修改配置、命名空间、持久化实例、服务和实例的设置、变更单以及账号。',
   'Connected clients': '已连接客户端',
   'Connecting …': '正在连接…',
+  Connection: '连接',
   Content: '内容',
   Copy: '克隆',
   'Copy now': '立即克隆',
@@ -193,6 +206,12 @@ export const zh = {
   'Gray releases': '灰度发布',
   Green: '绿色',
   Group: '分组',
+  'gRPC connections': 'gRPC 连接',
+  'gRPC from port {ports}': 'gRPC，来自端口 {ports}',
+  'Health checks are paused: persistent instances keep their last known health.':
+    '健康检查已暂停：持久化实例保持最后已知的健康状态。',
+  'Health unknown. Last known, at {time}: {health}':
+    '健康状态未知。最后已知状态（{time}）：{health}',
   'HTTP status {status}': 'HTTP 状态码 {status}',
   'Has not fetched it yet': '尚未拉取',
   Headers: '请求头',
@@ -284,6 +303,7 @@ export const zh = {
   'Last check {time}: {result}': '最近检查 {time}：{result}',
   'Last failure:': '最近失败：',
   'Last heartbeat {time}': '最近心跳 {time}',
+  'last known health': '最后已知的健康状态',
   'Last success:': '最近成功：',
   'Latest version': '最新版本',
   Leader: '领导者',
@@ -384,6 +404,7 @@ export const zh = {
   'None here yet. Clients of Nacos 3.1 and the admin API publish them.':
     '暂无内容。可通过 Nacos 3.1 客户端或管理 API 发布。',
   'None yet': '暂无内容',
+  'None: registered by address': '无：按地址注册',
   'Not checked: it keeps the health that it has.': '未做健康检查，保持现有的健康状态。',
   'Not checked: its address is outside pharos.registry.allowed-networks. It keeps its registered health.':
     '未做健康检查：其地址不在 pharos.registry.allowed-networks 内，保持注册时的健康状态。',
@@ -420,6 +441,8 @@ export const zh = {
   Outdated: '已过期',
   Overridden: '手动设置',
   Overview: '概览',
+  'Owned by a gRPC client; stays after a deregistration over HTTP':
+    '属于 gRPC 客户端；通过 HTTP 注销后仍会保留',
   Pages: '页面',
   Password: '密码',
   Path: '路径',
@@ -495,6 +518,7 @@ export const zh = {
   'Reset the overrides of {name}?': '重置 {name} 的手动设置？',
   'Restore this version': '恢复此版本',
   Restored: '已恢复',
+  'Review and end it': '查看并停止灰度',
   'Revision {revision}': '修订版 {revision}',
   Revoke: '撤销',
   'Revoke the role {role} of {user}?': '撤销 {user} 的角色 {role}？',
@@ -582,6 +606,14 @@ export const zh = {
   'The listeners cannot be counted now.': '当前无法统计监听者。',
   'The name or the password is wrong.': '用户名或密码错误。',
   'The new password': '新密码',
+  'The node that serves this console does not answer. Trying again …':
+    '提供此控制台的节点没有响应，正在重试 …',
+  'The state of the nodes is unknown. Open the console of another node.':
+    '各节点的状态未知。请打开其他节点的控制台。',
+  'There is no content for all clients, so these clients then get none:':
+    '没有面向所有客户端的内容，因此以下客户端之后将收不到任何内容：',
+  'These configurations have only gray releases. Their gray clients still get a content, and all other clients get none.':
+    '以下配置只剩灰度版本：灰度客户端仍会收到内容，其他客户端收不到。',
   'This logs the user out. The next login at the directory creates the account again.':
     '该用户将被登出。下次通过目录登录时会重新创建此账号。',
   'The node of its client is in reach again': '客户端所连的节点已恢复可达',
@@ -678,6 +710,8 @@ export const zh = {
   'What you change here stays when the instance registers again, until you reset it.':
     '在此所做的修改在实例重新注册后依然有效，直到重置为止。',
   'What you propose now': '您现在提交的内容',
+  'What you see may be out of date since {time} ({age} ago).':
+    '自 {time}（{age}前）起，页面上的数据可能已过期。',
   When: '时间',
   'When the healthy share falls below it, clients get all instances, so that the healthy ones are not overrun. 0 switches it off.':
     '健康实例比例低于该值时，客户端会收到全部实例，以免健康实例过载。0 表示关闭。',
@@ -729,6 +763,7 @@ export const zh = {
   '{count} equal lines': '{count} 行相同',
   '{count} gray {count:release is|releases are} not in the export':
     '有 {count} 个灰度版本未导出',
+  '{count} in all namespaces that you may read': '你可读的所有命名空间共 {count} 个',
   '{count} in all': '共 {count} 条',
   '{count} not confirmed': '{count} 次未确认',
   '{count} of {all} {all:listener|listeners} {count:has|have} it':
@@ -750,6 +785,7 @@ export const zh = {
     '其中 {count} 个将被删除，因为 {name} 中没有。',
   '{done} written': '已写入 {done} 个',
   '{done} written, {left} not written': '已写入 {done} 个，{left} 个未写入',
+  '{name} cannot be deleted': '无法删除 {name}',
   '{name} cannot be deleted yet': '暂时无法删除 {name}',
   '{name} exists there already. Choose to keep or replace those that exist.':
     '{name} 在目标命名空间中已存在。请选择跳过或覆盖已存在的配置。',

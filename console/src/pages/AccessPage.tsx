@@ -2,6 +2,7 @@ import { Tabs } from 'antd';
 import { useSession } from '../app/session';
 import { Denied } from '../components/Failure';
 import { Heading } from '../components/Heading';
+import { OpenAccess } from '../components/OpenAccess';
 import { useUrlState } from '../components/useUrlState';
 import { useTranslation } from '../i18n';
 import { AuditTab } from './access/AuditTab';
@@ -27,6 +28,7 @@ export default function AccessPage() {
         title={t('Access')}
         note={t('Users have roles, and roles have permissions for namespaces.')}
       />
+      <OpenAccess className="gap-below" />
       <Tabs
         activeKey={tab}
         onChange={(next) => setState({ tab: next })}

@@ -32,6 +32,13 @@ export default function ClientsPage() {
         title={t('Clients')}
         note={t('What each program has registered, subscribes to and listens to')}
       />
+      {clients.data?.pageItems.some((one) => one.app === '' && one.grpcPorts.length > 0) && (
+        <p className="muted">
+          {t(
+            'A program without an application name has one row for each gRPC connection. To name a Java program, start it with -Dproject.name=NAME.',
+          )}
+        </p>
+      )}
       <div className="filters">
         <SearchField
           main
@@ -44,7 +51,7 @@ export default function ClientsPage() {
         query={clients}
         paging={filter}
         onPage={setFilter}
-        rowKey={(one) => `${one.ip} ${one.app}`}
+        rowKey={(one) => JSON.stringify([one.ip, one.app, one.byAddress, one.grpcPorts])}
         empty={
           filter.search === ''
             ? t('No client is connected, and none listens.')
@@ -58,6 +65,15 @@ export default function ClientsPage() {
         columns={[
           { title: t('Application'), render: (_, one) => <Name text={one.app || '–'} /> },
           { title: t('Address'), render: (_, one) => <span className="address">{plain(one.ip)}</span> },
+          {
+            title: t('Connection'),
+            responsive: ['sm'],
+            render: (_, { byAddress, grpcPorts }) => {
+              if (byAddress) return t('None: registered by address');
+              if (grpcPorts.length === 0) return 'HTTP';
+              return t('gRPC from port {ports}', { ports: grpcPorts.join(', ') });
+            },
+          },
           { title: t('Version'), responsive: ['md'], render: (_, one) => plain(one.agent || '–') },
           {
             title: t('Registered'),

@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Alert, Progress, Tag, Tooltip } from 'antd';
 import { readCluster } from '../api/cluster';
 import type { ClusterNode, Role } from '../api/types';
+import { useFreshness } from '../app/freshness';
 import { DataTable } from '../components/DataTable';
 import { Findings } from '../components/Findings';
 import { Heading } from '../components/Heading';
@@ -19,6 +20,8 @@ export default function ClusterPage() {
     refetchInterval: POLL_MILLIS,
   });
   const status = cluster.data;
+  const { offlineSince, noLeaderSince } = useFreshness();
+  const isOffline = offlineSince !== undefined;
   const leader = status?.nodes.find((node) => node.role === 'LEADER');
   const newest = Math.max(...(status?.nodes ?? []).map((node) => node.applied ?? 0));
 
@@ -27,13 +30,15 @@ export default function ClusterPage() {
       <Heading
         title={t('Cluster')}
         note={
-          status &&
-          (status.standalone
-            ? t('One node that runs alone')
-            : t('{up} of {all} nodes reachable', {
-                up: status.nodes.filter((node) => node.reachable).length,
-                all: status.nodes.length,
-              }))
+          isOffline
+            ? t('The state of the nodes is unknown. Open the console of another node.')
+            : status &&
+              (status.standalone
+                ? t('One node that runs alone')
+                : t('{up} of {all} nodes reachable', {
+                    up: status.nodes.filter((node) => node.reachable).length,
+                    all: status.nodes.length,
+                  }))
         }
       />
       {status && !leader && !status.standalone && status.refusals.length === 0 && (
@@ -69,10 +74,11 @@ export default function ClusterPage() {
             title: t('Log'),
             align: 'right',
             responsive: ['sm'],
-            render: (_, node) => <Lag node={node} newest={newest} />,
+            render: (_, node) =>
+              isOffline || noLeaderSince !== undefined ? '–' : <Lag node={node} newest={newest} />,
           },
           {
-            title: t('Clients'),
+            title: t('gRPC connections'),
             align: 'right',
             responsive: ['sm'],
             render: (_, node) => node.resources?.clients.toLocaleString() ?? '–',
@@ -127,7 +133,9 @@ const COLOURS: Record<Role, string> = {
 
 export function RoleTag({ node }: { node: ClusterNode }) {
   const { t } = useTranslation();
-  if (!node.reachable) return <Tag color="red">{t('Unreachable')}</Tag>;
+  const isOffline = useFreshness().offlineSince !== undefined;
+  if (isOffline && !node.self) return <Tag>{t('Unknown')}</Tag>;
+  if (isOffline || !node.reachable) return <Tag color="red">{t('Unreachable')}</Tag>;
   const names = {
     LEADER: t('Leader'),
     FOLLOWER: t('Follower'),

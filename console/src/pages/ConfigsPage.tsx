@@ -22,6 +22,7 @@ import { useTranslation } from '../i18n';
 import { CloneDialog } from './configs/CloneDialog';
 import { DeleteDialog } from './configs/DeleteDialog';
 import { DeletedList } from './configs/DeletedList';
+import { GrayOnlyList } from './configs/GrayOnlyList';
 import { ImportDialog } from './configs/ImportDialog';
 
 const INITIAL = {
@@ -103,6 +104,7 @@ export default function ConfigsPage() {
           </Button>
         )}
       </Heading>
+      <GrayOnlyList />
       <div className="filters">
         <SearchField
           main

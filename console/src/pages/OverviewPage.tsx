@@ -8,6 +8,7 @@ import { useScope, useSession } from '../app/session';
 import { Failure } from '../components/Failure';
 import { Findings } from '../components/Findings';
 import { Heading } from '../components/Heading';
+import { InNamespace } from '../components/NamespaceTag';
 import { pathIn } from '../components/paths';
 import { PushChart } from '../components/PushChart';
 import { plain } from '../components/text';
@@ -20,9 +21,10 @@ const POLL_MILLIS = 3_000;
 export default function OverviewPage() {
   const { t } = useTranslation();
   const { isAdmin } = useSession();
+  const { namespaceId } = useScope();
   const overview = useQuery({
-    queryKey: ['overview'],
-    queryFn: readOverview,
+    queryKey: ['overview', namespaceId],
+    queryFn: () => readOverview(namespaceId),
     refetchInterval: POLL_MILLIS,
   });
   const cluster = useQuery({ queryKey: ['cluster'], queryFn: readCluster });
@@ -31,19 +33,20 @@ export default function OverviewPage() {
   }
   const now = overview.data;
   if (!now) return <Skeleton active />;
-  const slow = now.slow;
+  const { slow, inNamespace: here } = now;
 
   return (
     <>
-      <Heading title={t('Overview')} note={t('All namespaces together')} />
+      <Heading title={<InNamespace>{t('Overview')}</InNamespace>} />
       <div className="figures">
-        <Figure to="/services" name={t('Services')} value={now.services} />
-        <Figure to="/services" name={t('Instances')} value={now.instances} />
-        <Figure to="/configs" name={t('Configurations')} value={now.configs} />
+        <Figure to="/services" name={t('Services')} value={here.services} all={now.services} />
+        <Figure to="/services" name={t('Instances')} value={here.instances} all={now.instances} />
+        <Figure to="/configs" name={t('Configurations')} value={here.configs} all={now.configs} />
         <Figure
           to={isAdmin ? '/clients' : '/overview'}
           name={t('Connected clients')}
           value={now.clients}
+          note={t('All namespaces together')}
         />
       </div>
       {now.services === 0 && now.configs === 0 && (
@@ -88,12 +91,28 @@ export default function OverviewPage() {
   );
 }
 
-function Figure({ to, name, value }: { to: string; name: string; value: number }) {
+interface FigureProps {
+  to: string;
+  name: string;
+  /** The number on the page that the figure leads to. */
+  value: number;
+  /** The number in all namespaces that the user may read. */
+  all?: number;
+  note?: string;
+}
+
+function Figure({ to, name, value, all = value, note }: FigureProps) {
+  const { t } = useTranslation();
   const { namespaceId } = useScope();
   return (
     <Link to={pathIn(to, namespaceId)} className="figure">
       <span>{name}</span>
       <b>{value.toLocaleString()}</b>
+      <small>
+        {all === value
+          ? note
+          : t('{count} in all namespaces that you may read', { count: all.toLocaleString() })}
+      </small>
     </Link>
   );
 }

@@ -73,7 +73,11 @@ export function DeleteDialog({ configs, onClose }: Props) {
           : t('Nothing is deleted until the request is published. The history stays.')}
       </p>
       {configs.some((one) => one.grayCount > 0) && (
-        <p>{t('Clients of gray releases keep their content.')}</p>
+        <p>
+          {t(
+            'A direct deletion keeps the gray releases, so their clients keep their content. A change request also ends them.',
+          )}
+        </p>
       )}
       <ul className="affected">
         {configs.slice(0, SHOWN).map((one) => (

@@ -84,7 +84,11 @@ function Release({ place, current, release }: Props & { release: GrayRelease }) 
       title: t('End this gray release?'),
       effect: (
         <>
-          <p>{t('These clients receive the content of all others again:')}</p>
+          <p>
+            {current
+              ? t('These clients receive the content of all others again:')
+              : t('There is no content for all clients, so these clients then get none:')}
+          </p>
           <GrayRule release={release} />
         </>
       ),

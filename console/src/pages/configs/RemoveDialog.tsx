@@ -63,7 +63,10 @@ export function RemoveDialog({ place, md5, hasGrays, onClose }: Props) {
               { count },
             )
           : t('Nothing is deleted until the request is published. The history stays.')}{' '}
-        {hasGrays && t('Clients of gray releases keep their content.')}
+        {hasGrays &&
+          t(
+            'A direct deletion keeps the gray releases, so their clients keep their content. A change request also ends them.',
+          )}
       </p>
       <RequestChoice proposal={proposal} now="Delete now" />
     </Dialog>

@@ -6,6 +6,7 @@ import { protect, type Color } from '../../api/review';
 import { protectionOf, useScope, useSession } from '../../app/session';
 import { FormDialog } from '../../components/FormDialog';
 import { InNamespace, ProtectedTag } from '../../components/NamespaceTag';
+import { useOpenAccess } from '../../components/OpenAccess';
 import { plain } from '../../components/text';
 import { useTranslation, type Text } from '../../i18n';
 
@@ -27,6 +28,7 @@ interface Props {
 /** Protects a namespace, or changes its protection; says beforehand what that means. */
 export function ProtectionDialog({ namespaceId, onClose }: Props) {
   const { t } = useTranslation();
+  const isOpen = useOpenAccess();
   const { username } = useSession();
   const before = protectionOf(useScope(), namespaceId);
   const [exempt, setExempt] = useState(before?.exemptRoles ?? []);
@@ -57,6 +59,7 @@ export function ProtectionDialog({ namespaceId, onClose }: Props) {
           'Its configurations then change only through change requests that a second user has approved. Reading and services stay as they are.',
         )}
       </p>
+      {isOpen && <p>{t('Clients need no login, so anybody can still read this namespace.')}</p>}
       <Alert
         type="warning"
         className="gap-below compact"

@@ -87,6 +87,26 @@ export function ClusterSection({ place, cluster, filter }: Props) {
       done: 'Saved',
       change: () => resetOverride(place, instance),
     });
+  const offerSwitchOff = (instance: Instance) => {
+    const isLast =
+      instance.healthy && instance.weight > 0 && instances.data?.service.callableCount === 1;
+    confirm({
+      title: t('{name} cannot be deleted', { name: nameOf(instance) }),
+      effect: (
+        <>
+          <p>
+            {t(
+              'A gRPC client owns this instance, so it stays until that client deregisters it or disconnects. A deregistration over HTTP is answered with "ok", but has no effect. Switch the instance off to stop calls to it.',
+            )}
+          </p>
+          {isLast && <p>{t('It is the last instance that takes calls. Clients then get none.')}</p>}
+        </>
+      ),
+      button: 'Switch off',
+      done: 'Clients no longer call the instance',
+      change: () => overrideInstance(place, instance, { enabled: false }),
+    });
+  };
   const remove = (instance: Instance) =>
     confirm({
       title: t('Delete {name}?', { name: nameOf(instance) }),
@@ -166,7 +186,11 @@ export function ClusterSection({ place, cluster, filter }: Props) {
             render: (_, one) => (
               <>
                 {one.ephemeral ? t('Ephemeral') : t('Persistent')}
-                <div className="muted">{lastContactInWords(one, t)}</div>
+                <div className="muted">
+                  {one.ownedByConnection
+                    ? t('Owned by a gRPC client; stays after a deregistration over HTTP')
+                    : lastContactInWords(one, t)}
+                </div>
               </>
             ),
           },
@@ -192,6 +216,11 @@ export function ClusterSection({ place, cluster, filter }: Props) {
                   {one.override && (
                     <Button type="link" size="small" onClick={() => reset(one)}>
                       {t('Reset')}
+                    </Button>
+                  )}
+                  {one.ownedByConnection && one.enabled && (
+                    <Button type="link" size="small" danger onClick={() => offerSwitchOff(one)}>
+                      {t('Delete')}
                     </Button>
                   )}
                   {!one.ephemeral && (

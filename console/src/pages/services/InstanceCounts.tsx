@@ -1,4 +1,5 @@
 import type { ServiceSummary } from '../../api/types';
+import { useFreshness } from '../../app/freshness';
 import { useTranslation } from '../../i18n';
 
 /** How many instances of a service take calls, and why the others do not. */
@@ -6,13 +7,15 @@ export function InstanceCounts({ service }: { service: ServiceSummary }) {
   const { t } = useTranslation();
   const { callableCount: callable, instanceCount: all, disabledCount, unhealthyCount } = service;
   const state = callable === all ? 'good' : callable === 0 ? 'bad' : 'partly';
+  const isFrozen = useFreshness().noLeaderSince !== undefined && service.persistentCount > 0;
   const reasons = [
+    isFrozen && t('last known health'),
     disabledCount > 0 && t('{count} switched off', { count: disabledCount }),
     unhealthyCount > 0 && t('{count} unhealthy', { count: unhealthyCount }),
   ].filter((one) => one !== false);
   return (
     <>
-      <span className={`health ${all === 0 ? 'none' : state}`}>
+      <span className={`health ${all === 0 ? 'none' : isFrozen ? 'frozen' : state}`}>
         <meter min={0} max={Math.max(all, 1)} value={callable} />
         <b>{callable.toLocaleString()}</b> / {all.toLocaleString()}
       </span>{' '}

@@ -1,5 +1,6 @@
 import { Badge } from 'antd';
 import type { Instance } from '../../api/types';
+import { useFreshness } from '../../app/freshness';
 import { plain } from '../../components/text';
 import { clock } from '../../components/time';
 import { useTranslation, type Text } from '../../i18n';
@@ -18,13 +19,25 @@ const CAUSES: Record<Instance['check'], Text> = {
 export function InstanceHealth({ instance }: { instance: Instance }) {
   const { t } = useTranslation();
   const { ip, port, healthy, check, unhealthySince } = instance;
+  const { noLeaderSince } = useFreshness();
+  const address = <span className="address">{plain(`${ip}:${port}`)}</span>;
+  // Only the leader checks persistent instances.
+  if (!instance.ephemeral && noLeaderSince !== undefined) {
+    return (
+      <>
+        <Badge className="instance" status="default" text={address} />
+        <div className="muted">
+          {t('Health unknown. Last known, at {time}: {health}', {
+            time: clock(noLeaderSince),
+            health: healthy ? t('Healthy') : t('Unhealthy'),
+          })}
+        </div>
+      </>
+    );
+  }
   return (
     <>
-      <Badge
-        className="instance"
-        status={healthy ? 'success' : 'error'}
-        text={<span className="address">{plain(`${ip}:${port}`)}</span>}
-      />
+      <Badge className="instance" status={healthy ? 'success' : 'error'} text={address} />
       {healthy ? (
         <span className="unseen">{t('Healthy')}</span>
       ) : (

@@ -65,7 +65,7 @@ final class ConsoleTest {
 
     @Test
     void editsConfigurationsAndServices() throws Exception {
-        browseAtOneNode("console-edits", "namespaces", "editing", "versions", "services");
+        browseAtOneNode("console-edits", "namespaces", "editing", "versions", "services", "status");
     }
 
     @Test

@@ -1,0 +1,27 @@
+import { useQuery } from '@tanstack/react-query';
+import { Alert } from 'antd';
+import { readState } from '../api/cluster';
+import { useTranslation } from '../i18n';
+
+/** Returns whether the APIs for clients can be used without a login. */
+export function useOpenAccess(): boolean {
+  const { data } = useQuery({ queryKey: ['state'], queryFn: readState, enabled: false });
+  return data?.auth_enabled === 'false';
+}
+
+/** Warns that permissions do not apply to clients, unless clients have to log in. */
+export function OpenAccess({ className = '' }: { className?: string }) {
+  const { t } = useTranslation();
+  if (!useOpenAccess()) return null;
+  return (
+    <Alert
+      type="warning"
+      showIcon
+      className={className}
+      title={t('Clients need no login, so permissions do not apply to them.')}
+      description={t(
+        'Anybody who reaches a node can read all configurations, change those outside protected namespaces, and change services. To require a login, give your clients accounts, and set nacos.core.auth.enabled=true on all nodes.',
+      )}
+    />
+  );
+}

@@ -1,0 +1,55 @@
+import { once } from 'node:events';
+import { connect } from 'node:http2';
+import { expect, vi } from 'vitest';
+import { data, WAIT } from './shared';
+
+/** Encodes a field of Protocol Buffers with a length below 16,384. */
+function field(number: number, value: Buffer): Buffer {
+  const { length } = value;
+  const size = length < 128 ? [length] : [128 + (length % 128), Math.floor(length / 128)];
+  return Buffer.concat([Buffer.from([number * 8 + 2, ...size]), value]);
+}
+
+/** Encodes a payload of Nacos as a gRPC message. */
+function message(type: string, body: object): Buffer {
+  const payload = Buffer.concat([
+    field(2, field(3, Buffer.from(type))),
+    field(3, field(2, Buffer.from(JSON.stringify(body)))),
+  ]);
+  const head = Buffer.alloc(5);
+  head.writeUInt32BE(payload.length, 1);
+  return Buffer.concat([head, payload]);
+}
+
+/** Registers an instance as a gRPC client without a name, and returns how to disconnect. */
+export async function registerOverGrpc(namespace: string, serviceName: string, port: number) {
+  const { nodes } = await data<{ nodes: { grpcPort: number }[] }>(
+    'GET',
+    'v3/console/ops/cluster',
+    {},
+  );
+  const session = connect(`http://127.0.0.1:${nodes[0]?.grpcPort ?? 0}`);
+  const open = (path: string) =>
+    session.request({
+      ':method': 'POST',
+      ':path': path,
+      'content-type': 'application/grpc',
+      te: 'trailers',
+    });
+  open('/BiRequestStream/requestBiStream')
+    .resume()
+    .write(message('ConnectionSetupRequest', { labels: { module: 'naming' } }));
+  const registration = message('InstanceRequest', {
+    type: 'registerInstance',
+    namespace,
+    groupName: 'DEFAULT_GROUP',
+    serviceName,
+    instance: { ip: '127.0.0.1', port },
+  });
+  // The node refuses requests until it has read the set-up.
+  await vi.waitFor(async () => {
+    const answer = await once(open('/Request/request').end(registration), 'data');
+    expect(String(answer[0])).toContain('"resultCode":200');
+  }, WAIT);
+  return () => session.destroy();
+}
