@@ -3,7 +3,6 @@ package dev.pharos.testkit.contract;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.conf.ConfigurationManager;
@@ -192,9 +191,6 @@ final class LogStorageContract {
 
     @Test
     void doesNotReportTruncatedConfigurations() {
-        assumeThat(kind)
-                .as("version 1.4.1 reports them, a defect of the library's log")
-                .isNotEqualTo(Kind.ROCKSDB);
         append(members(1, 1, "a"), members(2, 1, "b"));
         log.truncateSuffix(1);
         restart();

@@ -108,6 +108,13 @@ final class DeployTest {
     }
 
     @Test
+    void letsNginxOpenAFileForEachConnection() throws IOException {
+        assertThat(DEPLOY.resolve("nginx.conf"))
+                .content()
+                .containsPattern("(?s)\nworker_rlimit_nofile (\\d+);.*worker_connections \\1;");
+    }
+
+    @Test
     void hasAValidServiceFile(@TempDir Path folder) throws Exception {
         String linter = "systemd-analyze";
         Programs.assumeInstalled(linter);
