@@ -36,13 +36,13 @@ final class ChangingSafelyTest {
                 at.request(
                         "all",
                         "{'dataId':'a','content':'10','appName':''},{'dataId':'b'"
-                                + ",'remove':true},{'dataId':'c.json','content':'3'}");
+                                + ",'remove':true},{'dataId':'c.json','content':'[3]'}");
         assertThat(at.read("all", "a")).isEqualTo("200 1");
 
         assertThat(at.step(at.ann, "publish" + id)).contains("PUBLISHED");
         assertThat(at.step(at.ann, "publish" + id)).startsWith("409").contains("it is published");
         assertThat(List.of(at.read("all", "a"), at.read("all", "c.json")))
-                .containsExactly("200 10", "200 3");
+                .containsExactly("200 10", "200 [3]");
         assertThat(at.read("all", "b")).startsWith("404");
         assertThat(details("all", "a")).contains("\"desc\":\"first\"").doesNotContain("shop");
         assertThat(details("all", "c.json")).contains("\"type\":\"json\"");
