@@ -18,6 +18,11 @@ public record FeatureLevel(int number, String features) {
     public static final FeatureLevel ENCRYPTION = new FeatureLevel(3, "encryption");
     public static final FeatureLevel LOCKS = new FeatureLevel(3, "locks");
 
+    public static final FeatureLevel METADATA_CONDITIONS =
+            new FeatureLevel(4, "conditions on metadata");
+    public static final FeatureLevel SYNTAX_CHECKS =
+            new FeatureLevel(4, "syntax checks for namespaces");
+
     /** The level of this release. */
-    public static final FeatureLevel CURRENT = REVIEW;
+    public static final FeatureLevel CURRENT = METADATA_CONDITIONS;
 }

@@ -99,17 +99,24 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
 
         @Override
         public Declaration declaration() {
-            boolean hasPercentage =
-                    gray.orElse(null) instanceof GrayRelease.AddressRule byAddress
-                            && byAddress.percent() > 0;
             return ofConfig(
-                    hasPercentage ? REVIEW : FIRST,
+                    level(),
                     key,
                     () ->
                             "publish config="
                                     + key
                                     + gray.map(rule -> " gray=" + rule.name()).orElse("")
                                     + (key.isCipher() ? "" : " md5=" + content.md5()));
+        }
+
+        private FeatureLevel level() {
+            if (expected.flatMap(Expected::metadataDigest).isPresent()) {
+                return FeatureLevel.METADATA_CONDITIONS;
+            }
+            boolean hasPercentage =
+                    gray.orElse(null) instanceof GrayRelease.AddressRule byAddress
+                            && byAddress.percent() > 0;
+            return hasPercentage ? REVIEW : FIRST;
         }
     }
 
@@ -119,18 +126,43 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
      * @param md5 expected md5 of the current content; {@link ConfigContent#NO_MD5}: no content
      * @param always whether the condition also applies when there is no content; otherwise the
      *     first content is accepted, as in Nacos
+     * @param metadataDigest digest of the type and the metadata that the formal version must have;
+     *     absent if they may have any value
      */
-    record Expected(String md5, boolean always) {
+    record Expected(String md5, boolean always, Optional<String> metadataDigest) {
+        /** Takes the place of the md5 in a condition that is only about type and metadata. */
+        public static final String ANY_CONTENT = "*";
+
         /** Requires that there is no content yet. */
         public static final Expected NOTHING = new Expected(ConfigContent.NO_MD5, true);
+
+        /** Creates a condition on the content alone. */
+        public Expected(String md5, boolean always) {
+            this(md5, always, Optional.empty());
+        }
 
         /** Condition from the {@code casMd5} of Nacos clients; a blank value is no condition. */
         public static Optional<Expected> ofNacos(Optional<String> casMd5) {
             return casMd5.filter(md5 -> !md5.isBlank()).map(md5 -> new Expected(md5, false));
         }
 
-        boolean isMet(String found) {
-            return md5.equals(found) || (!always && found.equals(ConfigContent.NO_MD5));
+        /** Returns this condition, which then also requires this type and this metadata. */
+        public Expected andMetadata(String type, ConfigMetadata metadata) {
+            return new Expected(md5, always, Optional.of(metadata.digest(type)));
+        }
+
+        /** Returns whether a content with this md5 meets the condition on the content. */
+        public boolean acceptsMd5(String found) {
+            return md5.equals(found)
+                    || (!always && found.equals(ConfigContent.NO_MD5))
+                    || (metadataDigest.isPresent() && md5.equals(ANY_CONTENT));
+        }
+
+        /** Returns whether a formal version meets the condition on type and metadata. */
+        boolean acceptsMetadata(Optional<Configuration> found) {
+            return metadataDigest.isEmpty()
+                    || metadataDigest.equals(
+                            found.map(one -> one.metadata().digest(one.content().type())));
         }
     }
 
@@ -156,7 +188,8 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
      *
      * @param expected md5 that the formal version of each configuration must have; {@link
      *     ConfigContent#NO_MD5} if it must not exist
-     * @param steps without conditions of their own; a gray release that is gone already is no fault
+     * @param steps their own conditions are checked before the first step is made. A gray release
+     *     that is gone already is no fault
      * @param publication number of the publication of a change request; 0 for any other set
      */
     record ChangeSet(
@@ -184,8 +217,14 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
 
         @Override
         public Declaration declaration() {
+            FeatureLevel level =
+                    steps.stream()
+                            .map(step -> step.declaration().level())
+                            .filter(one -> one.number() > REVIEW.number())
+                            .findAny()
+                            .orElse(REVIEW);
             return new Declaration(
-                    REVIEW,
+                    level,
                     new Right.WriteAll(keys()),
                     Audit.HISTORY,
                     () -> "change configs=" + ConfigKey.brief(keys()));

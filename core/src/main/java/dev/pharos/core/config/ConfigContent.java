@@ -80,7 +80,7 @@ public record ConfigContent(
                 text, md5(text), TYPES.contains(type) ? type : DEFAULT_TYPE, encryptedKey);
     }
 
-    private static String md5(String text) {
+    static String md5(String text) {
         try {
             byte[] digest = MessageDigest.getInstance("MD5").digest(text.getBytes(UTF_8));
             return HexFormat.of().formatHex(digest);

@@ -1,9 +1,11 @@
 package dev.pharos.core.config;
 
 import dev.pharos.core.memory.MemorySize;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Metadata that is published with a configuration.
@@ -63,6 +65,20 @@ public record ConfigMetadata(
                 use.filter(isGiven),
                 effect.filter(isGiven),
                 schema.filter(isGiven));
+    }
+
+    /**
+     * Returns a digest of this metadata and a type. It ignores empty fields and repeated tags,
+     * which a database does not store.
+     */
+    String digest(String type) {
+        List<String> fields = new ArrayList<>(List.of(type));
+        List.of(app, desc, use, effect, schema).forEach(field -> fields.add(field.orElse("")));
+        fields.addAll(tags.orElse(List.of()).stream().distinct().toList());
+        return ConfigContent.md5(
+                fields.stream()
+                        .map(field -> field.length() + ":" + field)
+                        .collect(Collectors.joining()));
     }
 
     /** Returns the metadata after a publish of this over {@code before}. */

@@ -259,7 +259,28 @@ public final class ConfigState {
                         new Fault.Conflict(expected.getKey(), expected.getValue(), found));
             }
         }
-        return Optional.empty();
+        return set.steps().stream()
+                .filter(Publish.class::isInstance)
+                .flatMap(step -> conflict((Publish) step).stream())
+                .findFirst();
+    }
+
+    /** Returns the conflict if the condition of a publish is not met. */
+    private Optional<Fault> conflict(Publish publish) {
+        if (publish.expected().isEmpty()) {
+            return Optional.empty();
+        }
+        ConfigCommand.Expected expected = publish.expected().get();
+        ConfigView before = viewOf(publish.key());
+        String found =
+                publish.gray()
+                        .map(rule -> before.gray(rule.name()).map(GrayRelease::content))
+                        .orElseGet(() -> before.formal().map(Configuration::content))
+                        .map(ConfigContent::md5)
+                        .orElse(ConfigContent.NO_MD5);
+        return expected.acceptsMd5(found) && expected.acceptsMetadata(before.formal())
+                ? Optional.empty()
+                : Optional.of(new Fault.Conflict(publish.key(), expected.md5(), found));
     }
 
     public PublicationReceipt receipt() {
@@ -314,17 +335,11 @@ public final class ConfigState {
     }
 
     private ConfigOutcome publish(Publish publish) {
-        ConfigView before = viewOf(publish.key());
-        String found =
-                publish.gray()
-                        .map(rule -> before.gray(rule.name()).map(GrayRelease::content))
-                        .orElseGet(() -> before.formal().map(Configuration::content))
-                        .map(ConfigContent::md5)
-                        .orElse(ConfigContent.NO_MD5);
-        Optional<ConfigCommand.Expected> expected = publish.expected();
-        if (expected.isPresent() && !expected.get().isMet(found)) {
-            return refused(new Fault.Conflict(publish.key(), expected.get().md5(), found));
+        Optional<Fault> conflict = conflict(publish);
+        if (conflict.isPresent()) {
+            return refused(conflict.get());
         }
+        ConfigView before = viewOf(publish.key());
         if (publish.gray().isPresent()) {
             publishGray(before, publish, publish.gray().get());
         } else {

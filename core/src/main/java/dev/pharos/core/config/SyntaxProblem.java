@@ -1,5 +1,7 @@
 package dev.pharos.core.config;
 
+import dev.pharos.core.model.ConfigKey;
+
 /**
  * First place at which a text does not parse.
  *
@@ -25,5 +27,15 @@ public record SyntaxProblem(String format, int line, int column, String reason) 
     @Override
     public String toString() {
         return place() + ": " + reason;
+    }
+
+    /**
+     * Returns the problem without its reason if the configuration is a secret, because the reason
+     * may quote the content.
+     */
+    public SyntaxProblem shownFor(ConfigKey key) {
+        return key.isCipher()
+                ? new SyntaxProblem(format, line, column, "details of a secret are left out")
+                : this;
     }
 }

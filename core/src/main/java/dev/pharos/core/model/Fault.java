@@ -92,6 +92,9 @@ public sealed interface Fault {
     record Conflict(ConfigKey key, String expectedMd5, String foundMd5) implements Fault {
         @Override
         public String message() {
+            if (expectedMd5.equals(foundMd5)) {
+                return "configuration " + key + ": its type or its metadata has changed";
+            }
             return "configuration "
                     + key
                     + ": md5 is "

@@ -27,16 +27,7 @@ public record ConfigChange(
 
     /** Drops the reason of a problem in a secret, since it may quote the content. */
     public ConfigChange {
-        if (key.isCipher()) {
-            problem =
-                    problem.map(
-                            one ->
-                                    new SyntaxProblem(
-                                            one.format(),
-                                            one.line(),
-                                            one.column(),
-                                            "details of a secret are left out"));
-        }
+        problem = problem.map(one -> one.shownFor(key));
     }
 
     /** Content and metadata of a configuration. */

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Change of a request, or of the protection of a namespace. A command that names a request by its
- * id declares no right: the service checks the rights to the configurations of that request.
+ * Change of a request, or of a safeguard of a namespace. A command that names a request by its id
+ * declares no right: the service checks the rights to the configurations of that request.
  */
 public sealed interface ReviewCommand extends Command<ReviewOutcome> {
 
@@ -172,6 +172,19 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
         @Override
         public Declaration declaration() {
             return ofNamespace(() -> "unprotect-namespace id=" + namespace);
+        }
+    }
+
+    /** Turns the syntax check for the direct writes of a namespace on or off. */
+    record SetSyntaxCheck(Namespace namespace, boolean isOn, AuditStamp by)
+            implements ReviewCommand {
+        @Override
+        public Declaration declaration() {
+            return new Declaration(
+                    FeatureLevel.SYNTAX_CHECKS,
+                    new Right.Admin("namespaces"),
+                    Audit.TRAIL,
+                    () -> "check-syntax namespace=" + namespace + (isOn ? " on" : " off"));
         }
     }
 

@@ -83,6 +83,8 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
             }
             case Protect protect -> set(view.with(protect.protection()));
             case Unprotect unprotect -> set(view.unprotected(unprotect.namespace()));
+            case ReviewCommand.SetSyntaxCheck check ->
+                    set(view.withSyntaxCheck(check.namespace(), check.isOn()));
         };
     }
 

@@ -3,24 +3,29 @@ package dev.pharos.core.review;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.memory.ImmutableTreeMap;
 import dev.pharos.core.model.Namespace;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Change requests and protected namespaces at one moment.
+ * Change requests and the safeguards of namespaces at one moment.
  *
  * @param requests by id
+ * @param syntaxChecked the namespaces that check the syntax of all writes
  * @param publication the one that has begun and not ended
  */
 public record ReviewView(
         ImmutableTreeMap<Long, ChangeRequest> requests,
         ImmutableTreeMap<Namespace, Protection> protections,
+        ImmutableTreeMap<Namespace, Namespace> syntaxChecked,
         Counters counters,
         Optional<Publication> publication) {
 
     /** State before the first command. */
     public static final ReviewView EMPTY =
             new ReviewView(
+                    ImmutableTreeMap.empty(),
                     ImmutableTreeMap.empty(),
                     ImmutableTreeMap.empty(),
                     new Counters(0, 0),
@@ -42,23 +47,53 @@ public record ReviewView(
     }
 
     ReviewView with(ImmutableTreeMap<Long, ChangeRequest> others) {
-        return new ReviewView(others, protections, counters, publication);
+        return new ReviewView(others, protections, syntaxChecked, counters, publication);
     }
 
     public ReviewView with(Protection protection) {
         return new ReviewView(
                 requests,
                 protections.with(protection.namespace(), protection),
+                syntaxChecked,
                 counters,
                 publication);
     }
 
     public ReviewView with(Counters next, Optional<Publication> running) {
-        return new ReviewView(requests, protections, next, running);
+        return new ReviewView(requests, protections, syntaxChecked, next, running);
     }
 
     ReviewView unprotected(Namespace namespace) {
-        return new ReviewView(requests, protections.without(namespace), counters, publication);
+        return new ReviewView(
+                requests, protections.without(namespace), syntaxChecked, counters, publication);
+    }
+
+    /** Returns a copy in which the syntax check of a namespace is on or off. */
+    public ReviewView withSyntaxCheck(Namespace namespace, boolean isOn) {
+        return new ReviewView(
+                requests,
+                protections,
+                isOn ? syntaxChecked.with(namespace, namespace) : syntaxChecked.without(namespace),
+                counters,
+                publication);
+    }
+
+    public boolean checksSyntax(Namespace namespace) {
+        return syntaxChecked.get(namespace).isPresent();
+    }
+
+    /** Returns the protections and the syntax checks of all namespaces. */
+    public List<Safeguard> safeguards() {
+        return Stream.concat(
+                        protections.values().stream()
+                                .map(
+                                        one ->
+                                                new Safeguard(
+                                                        Safeguard.Kind.PROTECTION,
+                                                        one.namespace())),
+                        syntaxChecked.values().stream()
+                                .map(one -> new Safeguard(Safeguard.Kind.SYNTAX_CHECK, one)))
+                .toList();
     }
 
     public boolean isProtected(Namespace namespace) {
@@ -73,6 +108,7 @@ public record ReviewView(
                         && counters.equals(view.counters)
                         && publication.equals(view.publication)
                         && protections.values().equals(view.protections.values())
+                        && syntaxChecked.values().equals(view.syntaxChecked.values())
                         && requests.values().equals(view.requests.values()));
     }
 

@@ -270,6 +270,9 @@ public final class NodeAssembly implements AutoCloseable {
                         leads)
                 .start();
         services.reviews().requests().publisher().start(leads);
+        services.reviews()
+                .watch(runtime, components.findings())
+                .forEach(watch -> closing.push(watch::close));
         services.memory().start(runtime);
     }
 

@@ -9,10 +9,10 @@ import dev.pharos.core.naming.NamingValidator;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.config.CapacityService;
-import dev.pharos.server.service.config.ChangeWriter;
+import dev.pharos.server.service.config.ConfigEditor;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.ConfigWriter;
-import dev.pharos.server.service.config.EditWriter;
+import dev.pharos.server.service.config.EditRules;
 import dev.pharos.server.service.config.NamespaceService;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.service.naming.InstanceService;
@@ -22,6 +22,7 @@ import dev.pharos.server.service.naming.PatternSubscriptionService;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.service.naming.SubscriptionService;
 import dev.pharos.server.service.review.NamespaceGuard;
+import dev.pharos.server.service.versioned.VersionEndpoints;
 import dev.pharos.server.service.versioned.VersionStore;
 import dev.pharos.server.spi.BackupSource;
 import dev.pharos.server.spi.CommandLog;
@@ -90,7 +91,12 @@ record NodeServices(
                         guard);
         ConfigService configService =
                 new ConfigService(
-                        runtime, configValidator, configWriter, configStateMachine, dispatcher);
+                        new ConfigEditor(
+                                runtime,
+                                configWriter,
+                                new EditRules(configValidator, configStateMachine),
+                                gate),
+                        dispatcher);
         NamespaceService namespaces =
                 new NamespaceService(
                         runtime, configWriter, configStateMachine, stateMachines.naming());
@@ -102,6 +108,12 @@ record NodeServices(
                         components.namingMemory(),
                         memory,
                         accounts.access());
+        writer.setGuard(
+                (caller, service) -> {
+                    if (VersionEndpoints.areIn(service)) {
+                        guard.admitEndpoints(caller, service);
+                    }
+                });
         InstanceService instances =
                 new InstanceService(runtime, validator, writer, stateMachines.naming());
         memory.addSubscriptions(dispatcher, components.push().memory());
@@ -111,10 +123,7 @@ record NodeServices(
                 new SubscriptionService(validator, instances, dispatcher),
                 new NamingSettingsService(writer, stateMachines.naming()),
                 configService,
-                new VersionStore(
-                        runtime,
-                        configService,
-                        new EditWriter(runtime, configWriter, configValidator, gate)),
+                new VersionStore(runtime, configService),
                 PatternSubscriptionService.ofServices(
                         accounts.access(),
                         dispatcher,
@@ -129,12 +138,7 @@ record NodeServices(
                 namespaces,
                 accounts,
                 ReviewServices.of(
-                        guard,
-                        configService,
-                        new ChangeWriter(
-                                runtime, configWriter, configStateMachine, configValidator),
-                        namespaces,
-                        logs.durable().database().isPresent()),
+                        guard, configService, namespaces, logs.durable().database().isPresent()),
                 memory,
                 logs.durable().backups(),
                 logs.durable().raft(),

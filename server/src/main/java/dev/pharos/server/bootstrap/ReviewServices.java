@@ -18,20 +18,28 @@ import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.DeliveryService;
 import dev.pharos.server.service.config.NamespaceService;
 import dev.pharos.server.service.review.GrayService;
+import dev.pharos.server.service.review.LeftoverGrays;
 import dev.pharos.server.service.review.NamespaceGuard;
 import dev.pharos.server.service.review.ProtectionService;
 import dev.pharos.server.service.review.RequestGray;
 import dev.pharos.server.service.review.RequestPublisher;
 import dev.pharos.server.service.review.RequestService;
 import dev.pharos.server.service.review.ReviewLog;
+import dev.pharos.server.service.review.SafeguardCopy;
 import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.DatabaseControl;
+import dev.pharos.server.spi.FindingWatch;
+import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.StateMachines;
 import java.util.List;
 
 /** Services for changing configurations safely. */
 record ReviewServices(RequestService requests, ProtectionService protections, GrayService grays) {
+
+    /** A change that is in progress can look like a finding for one check. */
+    private static final int LASTING_CHECKS = 2;
 
     static NamespaceGuard guard(
             NodeRuntime runtime,
@@ -41,8 +49,11 @@ record ReviewServices(RequestService requests, ProtectionService protections, Gr
             ContentMapping decryption) {
         CommandWriter commands =
                 new CommandWriter(log.services(), accounts.access(), new DecisionLog("config"));
+        ReviewLog reviews =
+                new ReviewLog(runtime, commands, stateMachines.of(ReviewState.SUBJECT), decryption);
         return new NamespaceGuard(
-                new ReviewLog(runtime, commands, stateMachines.of(ReviewState.SUBJECT), decryption),
+                reviews,
+                new SafeguardCopy(reviews, log.database().map(DatabaseControl::safeguards)),
                 accounts.logins()::userOf,
                 () ->
                         log.status().get().flatMap(RaftStatus::leader).isPresent()
@@ -52,11 +63,11 @@ record ReviewServices(RequestService requests, ProtectionService protections, Gr
     static ReviewServices of(
             NamespaceGuard guard,
             ConfigService configs,
-            ChangeWriter writer,
             NamespaceService namespaces,
             boolean hasDatabase) {
         ReviewLog log = guard.log();
-        ChangePlanner planner = new ChangePlanner(configs, writer.validator());
+        ChangeWriter writer = new ChangeWriter(configs.editor());
+        ChangePlanner planner = new ChangePlanner(configs, configs.editor().rules());
         return new ReviewServices(
                 new RequestService(
                         log,
@@ -67,6 +78,19 @@ record ReviewServices(RequestService requests, ProtectionService protections, Gr
                         new RequestGray(log, writer)),
                 new ProtectionService(log, guard, namespaces, hasDatabase),
                 new GrayService(configs, writer, guard));
+    }
+
+    /**
+     * Starts to copy the safeguards into the database, and to report lost safeguards and leftover
+     * gray releases.
+     */
+    List<FindingWatch> watch(NodeRuntime runtime, Findings findings) {
+        LeftoverGrays leftovers =
+                new LeftoverGrays(grays.configs().editor().rules().stateMachine(), requests.gray());
+        return List.of(
+                FindingWatch.start(
+                        runtime, findings, LASTING_CHECKS, requests.guard().copy()::check),
+                FindingWatch.start(runtime, findings, LASTING_CHECKS, leftovers::check));
     }
 
     List<Operation> operations(

@@ -5,10 +5,12 @@ import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.change.DeliveryWait;
 import dev.pharos.server.cli.change.Edit;
+import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.change.OpsClient;
 import dev.pharos.server.cli.change.RequestText;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
@@ -33,8 +35,7 @@ final class ApplyOptions {
             description = "Make a change request with this note instead.")
     private Optional<String> request = Optional.empty();
 
-    @Option(names = "--force", description = "Accept contents that do not parse.")
-    private boolean isForced;
+    @Mixin private ForceOption force = new ForceOption();
 
     @Mixin private WaitOptions waiting = new WaitOptions();
 
@@ -55,8 +56,8 @@ final class ApplyOptions {
         return !applies && request.isEmpty();
     }
 
-    boolean isForced() {
-        return isForced;
+    ForceOption force() {
+        return force;
     }
 
     String note(String fallback) {
@@ -77,11 +78,13 @@ final class ApplyOptions {
     /**
      * Does with edits of one namespace what the options say, and returns the exit code.
      *
+     * @param forced the parameters that {@link ForceOption} has made for these edits
      * @param members what was shown, for {@code --json}
      */
     int make(
             OpsClient ops,
             List<Edit> edits,
+            Map<String, String> forced,
             String defaultNote,
             OutputFormat format,
             Consumer<JsonWriter> members)
@@ -92,13 +95,10 @@ final class ApplyOptions {
         Namespace namespace = edits.getFirst().key().namespace();
         if (!applies) {
             return report(
-                    ops,
-                    ops.propose(namespace, note(defaultNote), edits, isForced),
-                    format,
-                    members);
+                    ops, ops.propose(namespace, note(defaultNote), edits, forced), format, members);
         }
         ops.requireUnprotected(namespace, REQUEST_INSTEAD);
-        Optional<JsonObject> published = ops.publish(namespace, note(defaultNote), edits, isForced);
+        Optional<JsonObject> published = ops.publish(namespace, note(defaultNote), edits, forced);
         if (published.isEmpty()) {
             format.line("nothing differs any more");
             return shown(false, format, members);
@@ -109,6 +109,9 @@ final class ApplyOptions {
     /** Prints a request that was created or published, waits, and returns the exit code. */
     int report(OpsClient ops, JsonObject made, OutputFormat format, Consumer<JsonWriter> members) {
         new RequestText(ops, made).outcome(applies ? "published" : "created").forEach(format::line);
+        if (applies) {
+            new GrayWarnings(ops).ofRequest(made).forEach(format::note);
+        }
         return waiting.finish(
                 DeliveryWait.ofRequest(ops, made),
                 format,

@@ -5,6 +5,7 @@ import dev.pharos.server.bootstrap.storage.PendingRestore;
 import dev.pharos.server.cluster.raft.InitialState;
 import dev.pharos.server.cluster.raft.NodeSnapshotSource;
 import dev.pharos.server.cluster.raft.storage.BackupFile;
+import dev.pharos.server.cluster.raft.storage.StateSnapshotFile;
 import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.storage.mysql.RestorePolicy;
 import java.io.IOException;
@@ -62,6 +63,9 @@ public final class BackupRestorer {
                 id,
                 into -> {
                     List<String> files = BackupFile.unpack(backup, into).files();
+                    if (policy == RestorePolicy.KEEP) {
+                        dropUsers(into);
+                    }
                     NodeSnapshotSource.countContents(into);
                     return files;
                 });
@@ -74,6 +78,19 @@ public final class BackupRestorer {
         FileUtils.delete(fresh);
         FileUtils.sync(folder.path());
         return aside;
+    }
+
+    /**
+     * Removes the users and permissions from an unpacked backup. The node then takes the accounts
+     * from the kept database, so a removed user or a replaced password is not valid again at any
+     * time.
+     */
+    private static void dropUsers(Path unpacked) throws IOException {
+        Path state = unpacked.resolve(StateSnapshotFile.NAME);
+        Path whole = Files.move(state, unpacked.resolve(StateSnapshotFile.NAME + ".whole"));
+        new StateSnapshotFile(whole).copyWithoutUsers(state);
+        FileUtils.sync(state);
+        Files.delete(whole);
     }
 
     private static Optional<Path> moveAside(Path folder) throws IOException {

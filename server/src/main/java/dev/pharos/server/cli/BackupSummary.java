@@ -1,6 +1,7 @@
 package dev.pharos.server.cli;
 
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cluster.raft.NodeSnapshotSource;
 import dev.pharos.server.cluster.raft.storage.BackupFile;
@@ -20,7 +21,8 @@ record BackupSummary(
         long bytes,
         BackupFile.Contents contents,
         NodeSnapshotSource.Counts counts,
-        List<HistoryRow> unreadable) {
+        List<HistoryRow> unreadable,
+        List<Safeguard> safeguards) {
     /**
      * Reads and checks a whole backup.
      *
@@ -37,7 +39,8 @@ record BackupSummary(
                     Files.size(backup),
                     contents,
                     NodeSnapshotSource.countContents(folder),
-                    NodeSnapshotSource.unreadable(folder));
+                    NodeSnapshotSource.unreadable(folder),
+                    NodeSnapshotSource.safeguards(folder));
         } finally {
             FileUtils.delete(folder);
         }
@@ -65,6 +68,27 @@ record BackupSummary(
                             + " (everything else can be restored; an older backup may have these"
                             + " rows)");
         }
+    }
+
+    /**
+     * Names the safeguards of the backup. A restore ends the safeguards that were set after the
+     * backup, and the operator has to know that.
+     */
+    String describeSafeguards() {
+        return "protected namespaces in this backup: "
+                + namespaces(Safeguard.Kind.PROTECTION)
+                + "; namespaces with a syntax check: "
+                + namespaces(Safeguard.Kind.SYNTAX_CHECK)
+                + ". If you have added any since the backup, set them again after the start";
+    }
+
+    private String namespaces(Safeguard.Kind kind) {
+        List<String> ids =
+                safeguards.stream()
+                        .filter(one -> one.kind() == kind)
+                        .map(one -> one.namespace().id())
+                        .toList();
+        return ids.isEmpty() ? "none" : String.join(", ", ids);
     }
 
     void print(OutputFormat format, String title, Path file) {

@@ -2,10 +2,10 @@ package dev.pharos.server.cli;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.SyntaxProblem;
-import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.change.DeliveryWait;
+import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.change.LineDiff;
 import dev.pharos.server.cli.change.OpsClient;
 import dev.pharos.server.cli.change.RequestText;
@@ -113,6 +113,7 @@ final class ConfigGrayCli implements Callable<Integer> {
                 form.put("force", String.valueOf(isForced));
                 ops.change("POST", GRAY + "/promote", form, words());
                 format.line("published the gray release of " + options + " for all clients");
+                new GrayWarnings(ops).of(options.key()).forEach(format::note);
                 Optional<ConfigContent> promoted =
                         waiting.isWanted()
                                 ? new StoredConfigs(ops).find(options.key())
@@ -144,6 +145,12 @@ final class ConfigGrayCli implements Callable<Integer> {
     private void stop(OpsClient ops, Map<String, String> form) throws IOException {
         ops.change("DELETE", GRAY, form, words());
         format.line("stopped the gray release of " + options);
+        if (new StoredConfigs(ops).find(options.key()).isEmpty()) {
+            format.note(
+                    "pharos: warning: no content is published for all, so its clients now get"
+                            + " none");
+        }
+        new GrayWarnings(ops).of(options.key()).forEach(format::note);
     }
 
     private void release(OpsClient ops, Map<String, String> form) throws IOException {
@@ -210,12 +217,6 @@ final class ConfigGrayCli implements Callable<Integer> {
     }
 
     private String words() {
-        ConfigKey key = options.key();
-        return "config gray "
-                + key.dataId()
-                + " --group "
-                + key.group()
-                + " --namespace "
-                + Words.quoted(key.namespace().id());
+        return Words.grayCommand(options.key());
     }
 }

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli;
 
+import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
@@ -97,7 +98,16 @@ final class ConfigImportCli implements Callable<Integer> {
             ops.requireUnprotected(namespace, ApplyOptions.REQUEST_INSTEAD);
         }
         query.put("note", apply.note("Import " + file.getFileName()));
-        query.put("force", String.valueOf(apply.isForced()));
+        List<ConfigKey> keys =
+                preview.objects("items").stream()
+                        .map(
+                                one ->
+                                        new ConfigKey(
+                                                namespace,
+                                                one.text("groupName", ""),
+                                                one.text("dataId", "")))
+                        .toList();
+        query.putAll(apply.force().parameters(keys, Map.of()));
         JsonObject made = ops.upload("/request/import", query, zip);
         return apply.report(ops, apply.applies() ? publish(ops, made) : made, format, shown);
     }

@@ -1,8 +1,10 @@
 package dev.pharos.server.cli;
 
+import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.change.Edit;
+import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.change.OpsClient;
 import dev.pharos.server.cli.change.Words;
 import dev.pharos.server.cli.migrate.Progress;
@@ -10,6 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -88,9 +91,16 @@ final class ConfigPromoteCli implements Callable<Integer> {
                 (pairs.isEmpty() ? "nothing" : Words.count(pairs.size(), "configuration"))
                         + " to copy "
                         + way);
+        if (apply.onlyShows()) {
+            Set<ConfigKey> keys = edits.stream().map(Edit::key).collect(Collectors.toSet());
+            new GrayWarnings(ops).of(namespaces.to(), keys::contains).forEach(format::note);
+        }
+        List<ConfigKey> known =
+                sources.stream().map(one -> NamespacePair.key(namespaces.to(), one)).toList();
         return apply.make(
                 ops,
                 edits,
+                apply.force().parameters(known, Map.of()),
                 "Promote " + way,
                 format,
                 json ->

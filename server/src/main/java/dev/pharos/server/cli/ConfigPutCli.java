@@ -7,6 +7,7 @@ import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.change.DeliveryWait;
 import dev.pharos.server.cli.change.Edit;
+import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.change.OpsClient;
 import dev.pharos.server.cli.change.RequestText;
 import dev.pharos.server.cli.client.NodeClient;
@@ -41,7 +42,10 @@ import picocli.CommandLine.Parameters;
             "  pharos config put app.yaml app.yaml --request 'More threads'"
         })
 final class ConfigPutCli implements Callable<Integer> {
-    /** Fields that a publish clears unless it repeats them. */
+    /**
+     * Fields that stay as they are. The command also repeats their values, because older nodes
+     * ignore the parameter {@code keep}.
+     */
     private static final List<String> KEPT = List.of("desc", "use", "effect", "schema");
 
     @Mixin private TargetNode target = new TargetNode();
@@ -116,6 +120,7 @@ final class ConfigPutCli implements Callable<Integer> {
         for (String field : KEPT) {
             before.flatMap(one -> one.text(field)).ifPresent(value -> form.put(field, value));
         }
+        form.put("keep", String.join(",", KEPT) + (type.isEmpty() ? ",type" : ""));
         NodeClient.Response response = node.send(ConfigCli.CONFIGS, condition, form);
         if (response.status() == HTTP_CONFLICT && (fresh || md5.isPresent())) {
             throw new IOException(conflict(node));
@@ -124,6 +129,7 @@ final class ConfigPutCli implements Callable<Integer> {
             throw node.refused(response);
         }
         format.line("published " + options);
+        new GrayWarnings(ops).of(options.key()).forEach(format::note);
         Optional<JsonObject> after =
                 format.json() ? ConfigCli.find(node, options) : Optional.empty();
         String published = ConfigContent.of(text, "", "").md5();
@@ -153,7 +159,12 @@ final class ConfigPutCli implements Callable<Integer> {
                 Edit.put(options.key(), text)
                         .with("type", type)
                         .with("baseMd5", fresh ? Optional.of(ConfigContent.NO_MD5) : md5);
-        JsonObject made = ops.propose(options.key().namespace(), note, List.of(edit), isForced);
+        JsonObject made =
+                ops.propose(
+                        options.key().namespace(),
+                        note,
+                        List.of(edit),
+                        Map.of("force", String.valueOf(isForced)));
         new RequestText(ops, made).outcome("created").forEach(format::line);
         format.result(json -> json.object("request", to -> to.members(made)));
         return 0;

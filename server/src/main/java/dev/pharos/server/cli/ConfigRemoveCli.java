@@ -5,13 +5,16 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.change.DeliveryWait;
 import dev.pharos.server.cli.change.Edit;
+import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.change.OpsClient;
 import dev.pharos.server.cli.change.RequestText;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.change.Words;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,21 +50,24 @@ final class ConfigRemoveCli implements Callable<Integer> {
         Optional<ConfigContent> found = new StoredConfigs(ops).find(key);
         if (found.isEmpty()) {
             format.note("pharos: there is no configuration " + options);
+            new GrayWarnings(ops).of(key).forEach(format::note);
             return CliMain.NEGATIVE;
         }
         List<Edit> edits = List.of(Edit.remove(key).basedOn(found.get().md5()));
+        List<String> ending = new GrayWarnings(ops).ofRemovals(key.namespace(), Set.of(key));
         JsonObject made;
         if (request.isPresent()) {
-            made = ops.propose(key.namespace(), request.get(), edits, false);
+            made = ops.propose(key.namespace(), request.get(), edits, Map.of());
         } else {
             ops.requireUnprotected(key.namespace(), "add --request NOTE");
             made =
-                    ops.publish(key.namespace(), "Remove " + Words.name(key), edits, false)
+                    ops.publish(key.namespace(), "Remove " + Words.name(key), edits, Map.of())
                             .orElseThrow(() -> new IOException(options + " was removed meanwhile"));
         }
         new RequestText(ops, made)
                 .outcome(request.isPresent() ? "created" : "removed " + options + " with")
                 .forEach(format::line);
+        ending.forEach(format::note);
         return waiting.finish(
                 DeliveryWait.ofRequest(ops, made),
                 format,

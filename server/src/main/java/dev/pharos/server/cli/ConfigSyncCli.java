@@ -2,8 +2,10 @@ package dev.pharos.server.cli;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.change.Edit;
+import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.change.LineDiff;
 import dev.pharos.server.cli.change.OpsClient;
 import dev.pharos.server.cli.change.StoredConfigs;
@@ -14,8 +16,11 @@ import dev.pharos.server.cli.migrate.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -112,9 +117,12 @@ final class ConfigSyncCli implements Callable<Integer> {
                             + ")");
         }
         SyncPlan plan = SyncPlan.of(folder, stored, content::decodeOneOfMany, prunes, progress);
+        Map<String, String> forced =
+                apply.force().parameters(folder.files().keySet(), folder.files());
         show(folder, plan);
+        showGrays(new GrayWarnings(ops), folder.namespace(), plan);
         Consumer<JsonWriter> shown = json -> write(json, folder, plan);
-        Optional<String> obstacle = obstacle(plan);
+        Optional<String> obstacle = obstacle(folder, plan);
         if (obstacle.isPresent()) {
             format.result(shown);
             throw new IOException("nothing was changed: " + obstacle.get());
@@ -123,21 +131,55 @@ final class ConfigSyncCli implements Callable<Integer> {
         return apply.make(
                 ops,
                 edits,
+                forced,
                 "Sync " + root.toAbsolutePath().normalize().getFileName(),
                 format,
                 shown);
     }
 
-    private Optional<String> obstacle(SyncPlan plan) {
+    /**
+     * Names the gray releases that make clients differ from the folder. A publication names the
+     * gray releases of its own changes afterwards.
+     */
+    private void showGrays(GrayWarnings grays, Namespace namespace, SyncPlan plan) {
+        Set<ConfigKey> removed = new HashSet<>();
+        Set<ConfigKey> changed = new HashSet<>();
+        plan.differences()
+                .forEach(
+                        one ->
+                                (one.kind().equals("removed") ? removed : changed)
+                                        .add(one.edit().key()));
+        grays.ofRemovals(namespace, removed).forEach(format::note);
+        grays.of(
+                        namespace,
+                        key ->
+                                !removed.contains(key)
+                                        && !(apply.applies() && changed.contains(key)))
+                .forEach(format::note);
+    }
+
+    private Optional<String> obstacle(ConfigFolder folder, SyncPlan plan) {
         if (!plan.problems().isEmpty()) {
             return Optional.of(
                     Words.count(plan.problems().size(), "file")
                             + " cannot be published; see above");
         }
-        if (!plan.unparsed().isEmpty() && !apply.isForced()) {
+        List<ConfigKey> unparsed =
+                plan.unparsed().keySet().stream()
+                        .filter(
+                                key ->
+                                        !apply.force()
+                                                .accepts(
+                                                        key,
+                                                        Optional.ofNullable(
+                                                                folder.files().get(key))))
+                        .toList();
+        if (!unparsed.isEmpty()) {
             return Optional.of(
-                    Words.count(plan.unparsed().size(), "file")
-                            + " cannot be parsed; see above (--force accepts that)");
+                    Words.count(unparsed.size(), "file")
+                            + " cannot be parsed; see above (--force="
+                            + Words.quoted(Words.name(unparsed.getFirst()))
+                            + " accepts one file, and --force accepts all)");
         }
         long removals = plan.count("removed");
         Optional<String> doubt =
@@ -190,7 +232,7 @@ final class ConfigSyncCli implements Callable<Integer> {
         }
         plan.warnings().forEach(format::note);
         plan.problems().forEach(format::note);
-        plan.unparsed().forEach(format::note);
+        plan.unparsed().values().forEach(format::note);
     }
 
     private void write(JsonWriter json, ConfigFolder folder, SyncPlan plan) {
@@ -209,7 +251,8 @@ final class ConfigSyncCli implements Callable<Integer> {
                 .texts("warnings", plan.warnings())
                 .texts(
                         "problems",
-                        Stream.concat(plan.problems().stream(), plan.unparsed().stream()).toList());
+                        Stream.concat(plan.problems().stream(), plan.unparsed().values().stream())
+                                .toList());
     }
 
     private List<String> lines(SyncPlan.Difference one) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +23,8 @@ import picocli.CommandLine.Parameters;
 /** Command {@code namespace}: lists, creates and protects namespaces. */
 @Command(
         name = "namespace",
-        description = "List, create and protect namespaces.",
+        description =
+                "List, create and protect namespaces, and check the syntax of their contents.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
@@ -30,10 +32,12 @@ import picocli.CommandLine.Parameters;
             "  pharos namespace list",
             "  pharos namespace create prod",
             "  pharos namespace protect prod --exempt pipeline",
-            "  pharos namespace unprotect prod"
+            "  pharos namespace unprotect prod",
+            "  pharos namespace check-syntax test"
         })
 final class NamespaceCli {
     private static final String PROTECTION = "/namespace/protection";
+    private static final String SYNTAX_CHECK = "/namespace/syntax-check";
     private static final String ID = "The ID of the namespace.";
 
     @Command(
@@ -49,8 +53,11 @@ final class NamespaceCli {
         ops.list(PROTECTION).forEach(one -> protections.put(one.text("namespaceId", ""), one));
         Set<String> ids = new TreeSet<>(created.keySet());
         ids.addAll(protections.keySet());
+        Set<String> checked = syntaxChecked(ops);
+        ids.addAll(checked);
         JsonObject none = Json.parse("{}");
-        TextTable table = new TextTable("ID", "NAME", "CONFIGS", "PROTECTED", "EXEMPT ROLES");
+        TextTable table =
+                new TextTable("ID", "NAME", "CONFIGS", "PROTECTED", "EXEMPT ROLES", "SYNTAX CHECK");
         for (String id : ids) {
             JsonObject one = created.getOrDefault(id, none);
             JsonObject protection = protections.getOrDefault(id, none);
@@ -59,7 +66,8 @@ final class NamespaceCli {
                     one.text("namespaceShowName", "-"),
                     one.text("configCount", "-"),
                     protection.text("color").map(color -> "yes, " + color).orElse("no"),
-                    String.join(", ", protection.texts("exemptRoles")));
+                    String.join(", ", protection.texts("exemptRoles")),
+                    checked.contains(id) ? "yes" : "no");
         }
         format.table(table);
         format.result(
@@ -73,6 +81,7 @@ final class NamespaceCli {
                                     to.text("namespaceId", id)
                                             .text("name", one.text("namespaceShowName", ""))
                                             .flag("protected", protections.containsKey(id))
+                                            .flag("checksSyntax", checked.contains(id))
                                             .text("color", protection.text("color").orElse(null))
                                             .texts("exemptRoles", protection.texts("exemptRoles"));
                                     if (one.has("configCount")) {
@@ -169,5 +178,48 @@ final class NamespaceCli {
         format.line(id + " is no longer protected: changes need no approval");
         format.result(json -> json.text("namespaceId", id).flag("protected", false));
         return 0;
+    }
+
+    @Command(
+            name = "check-syntax",
+            description =
+                    "Refuse YAML, JSON, XML and properties that do not parse, also from clients and"
+                            + " the APIs of Nacos.",
+            footer = {
+                "",
+                "Examples:",
+                "  pharos namespace check-syntax test",
+                "  pharos namespace check-syntax test --off"
+            })
+    int checkSyntax(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Option(names = "--off", description = "Accept any content again.") boolean isOff,
+            @Parameters(paramLabel = "ID", description = ID) String id)
+            throws IOException {
+        target.ops()
+                .change(
+                        isOff ? "DELETE" : "PUT",
+                        SYNTAX_CHECK,
+                        Map.of("namespaceId", id),
+                        "namespace list");
+        format.line(
+                isOff
+                        ? id + " no longer checks the syntax of direct writes"
+                        : id
+                                + " now refuses contents that do not parse, on every API. Stored"
+                                + " contents stay as they are");
+        format.result(json -> json.text("namespaceId", id).flag("checksSyntax", !isOff));
+        return 0;
+    }
+
+    /**
+     * Returns the namespaces that check the syntax. A node of release 0.3.0 has no such endpoint,
+     * and no such namespaces.
+     */
+    private static Set<String> syntaxChecked(OpsClient ops) throws IOException {
+        return ops.listIfSupported(SYNTAX_CHECK).stream()
+                .map(one -> one.text("namespaceId", ""))
+                .collect(Collectors.toSet());
     }
 }

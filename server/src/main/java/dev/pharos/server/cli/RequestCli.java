@@ -6,6 +6,7 @@ import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.change.DeliveryWait;
 import dev.pharos.server.cli.change.Edit;
+import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.change.OpsClient;
 import dev.pharos.server.cli.change.RequestText;
 import dev.pharos.server.cli.change.StoredConfigs;
@@ -154,7 +155,7 @@ final class RequestCli {
             throw new IOException("nothing to propose (expected: a FILE, or --remove DATA_ID)");
         }
         new StoredConfigs(ops).requireKnown(namespace);
-        JsonObject made = ops.propose(namespace, note, edits, options.isForced());
+        JsonObject made = ops.propose(namespace, note, edits, options.forced());
         long same = edits.size() - made.number("changeCount", 0);
         if (same > 0) {
             format.note("left out, since nothing would change: " + Words.count(same, "file"));
@@ -213,7 +214,7 @@ final class RequestCli {
             throw new IOException(
                     "nothing to revise (expected: a FILE, --remove, --drop or --note)");
         }
-        return reportSaved(ops, "revised", ops.revise(id, note, edits, options.isForced()), format);
+        return reportSaved(ops, "revised", ops.revise(id, note, edits, options.forced()), format);
     }
 
     @Command(
@@ -335,6 +336,7 @@ final class RequestCli {
         OpsClient ops = target.ops();
         JsonObject request = ops.step("POST", "publish", id, seen(revision));
         new RequestText(ops, request).outcome("published").forEach(format::line);
+        new GrayWarnings(ops).ofRequest(request).forEach(format::note);
         return waiting.finish(
                 DeliveryWait.ofRequest(ops, request), format, json -> json.members(request));
     }
@@ -369,6 +371,7 @@ final class RequestCli {
         new RequestText(ops, undoing)
                 .outcome("rolled back request " + id + " with")
                 .forEach(format::line);
+        new GrayWarnings(ops).ofRequest(undoing).forEach(format::note);
         return waiting.finish(
                 DeliveryWait.ofRequest(ops, undoing), format, json -> json.members(undoing));
     }

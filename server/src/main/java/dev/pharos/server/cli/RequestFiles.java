@@ -8,7 +8,9 @@ import dev.pharos.server.cli.change.StoredConfigs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,13 +32,16 @@ final class RequestFiles {
             description = "Remove this configuration; may be repeated.")
     private List<String> removed = new ArrayList<>();
 
-    @Option(names = "--force", description = "Accept contents that do not parse.")
-    private boolean isForced;
+    @Mixin private ForceOption force = new ForceOption();
 
     @Mixin private ContentFile content = new ContentFile();
 
-    boolean isForced() {
-        return isForced;
+    /** The files that {@link #edits} has read. */
+    private final Map<ConfigKey, Path> read = new HashMap<>();
+
+    /** Returns the parameters for {@code --force}. Order: after {@link #edits}. */
+    Map<String, String> forced() throws IOException {
+        return force.parameters(read.keySet(), read);
     }
 
     /**
@@ -55,7 +60,9 @@ final class RequestFiles {
             if (one.equals("-")) {
                 throw new IOException("standard input has no name (expected: DATA_ID=-)");
             }
-            edits.add(Edit.put(key(namespace, name, known), content.read(file)));
+            ConfigKey key = key(namespace, name, known);
+            read.put(key, file);
+            edits.add(Edit.put(key, content.read(file)));
         }
         for (String name : removed) {
             ConfigKey key = key(namespace, name, known);

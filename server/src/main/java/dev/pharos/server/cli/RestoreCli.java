@@ -45,7 +45,9 @@ final class RestoreCli implements Callable<Integer> {
 
     @Option(
             names = "--keep-database",
-            description = "Leave the configurations in a database as they are.")
+            description =
+                    "Leave the configurations and accounts in the database as they are. The users,"
+                            + " roles and permissions of the backup are not restored.")
     private boolean keepsDatabase;
 
     @Override
@@ -68,6 +70,13 @@ final class RestoreCli implements Callable<Integer> {
                                         + " configurations and accounts by those of the backup; to"
                                         + " leave them, repeat this command with --keep-database");
             }
+            if (policy() == RestorePolicy.KEEP) {
+                format.err()
+                        .println(
+                                "the users, roles and permissions of the backup were not restored;"
+                                    + " the node takes them from its database at the next start");
+            }
+            format.err().println(backupSummary.describeSafeguards());
         }
         return 0;
     }

@@ -14,6 +14,9 @@ public interface DatabaseControl {
     /** Returns why the database takes no writes now, if so. Never blocks. */
     Optional<Fault> refusal();
 
+    /** Returns the copy of the safeguards in this database. Never blocks. */
+    SafeguardStore safeguards();
+
     /** Writes what this node serves into the database, and returns the number of changes. */
     int writeBack();
 

@@ -433,6 +433,50 @@ public enum FindingKind {
             "mend the file of {place}; keys that the node has read stay in use until it stops",
             "请修复 {place} 指定的文件；已读取的密钥在节点停止前仍可使用"),
 
+    // Gray releases and the safeguards of namespaces.
+    GRAY_OF_REMOVED(
+            "gray-left-over",
+            "clients still get the gray releases of removed configurations: {count}, such as"
+                    + " {name}",
+            "客户端仍会获取已删除配置的灰度版本：{count} 个，例如 {name}",
+            "stop the gray release with `pharos config gray {arguments} --stop`, or publish the"
+                    + " configuration again",
+            "请执行 `pharos config gray {arguments} --stop` 停止灰度发布，或重新发布该配置"),
+    GRAY_OF_CLOSED_REQUEST(
+            "gray-left-over",
+            "clients still get gray releases with the contents of rejected or withdrawn change"
+                    + " requests: {count}, such as {name}",
+            "客户端仍会获取已驳回或已撤回的变更单的灰度内容：{count} 个，例如 {name}",
+            "stop the gray release with `pharos config gray {arguments} --stop`",
+            "请执行 `pharos config gray {arguments} --stop` 停止灰度发布"),
+    PROTECTION_LOST(
+            "protection-lost",
+            "the database records that the namespace {place} is protected, but the cluster does"
+                + " not. The data folders were lost, or an older backup or dump was restored. The"
+                + " namespace stays protected, and no role is exempt",
+            "数据库记录命名空间 {place} 受保护，但集群中没有该记录。原因是数据目录丢失，或恢复了较旧的备份或转储。该命名空间继续受保护，且没有豁免角色",
+            "run `pharos namespace protect {place}` with its exempt roles, or `pharos namespace"
+                    + " unprotect {place}`",
+            "请执行 `pharos namespace protect {place}` 并指定豁免角色，或执行 `pharos namespace unprotect"
+                    + " {place}`"),
+    SYNTAX_CHECK_LOST(
+            "syntax-check-lost",
+            "the database records that the namespace {place} checks the syntax, but the cluster"
+                + " does not. The data folders were lost, or an older backup or dump was restored."
+                + " The check stays on",
+            "数据库记录命名空间 {place} 启用了语法检查，但集群中没有该记录。原因是数据目录丢失，或恢复了较旧的备份或转储。语法检查继续生效",
+            "confirm the check with `pharos namespace check-syntax {place}`, or add --off to end"
+                    + " it",
+            "请执行 `pharos namespace check-syntax {place}` 确认，或加上 --off 关闭"),
+    SAFEGUARD_NOT_STORED(
+            "safeguard-not-stored",
+            "the protections and syntax checks of namespaces cannot be copied into the database, so"
+                    + " they would be lost with the data folders: {reason}",
+            "命名空间的保护和语法检查无法复制到数据库，数据目录丢失时它们也会丢失：{reason}",
+            "let the account of the database create, read and write the table pharos_safeguard;"
+                    + " docs/mysql.md has the statement that creates it",
+            "请允许数据库账号创建和读写 pharos_safeguard 表；建表语句见 docs/mysql.md"),
+
     // The database.
     STORE_NOT_SHARED(
             "store-differs",
@@ -535,17 +579,23 @@ public enum FindingKind {
                     + " changes (a replica that was behind became the master, or an older dump was"
                     + " restored)",
             "数据库连同其中的账号回退到了较早的状态，丢失了这些修改（落后的从库成了主库，或恢复了较旧的转储）",
-            "the versions are in the folder set-aside of the data folder, as zip files to"
-                    + " import; this finding ends after a day, and stays in the log",
-            "这些版本以可导入的 zip 文件保存在数据目录的 set-aside 中；此提示一天后消失，日志中仍有记录"),
+            "the lost versions are in the folder set-aside of the data folder. Import each zip file"
+                + " with `pharos config import FILE --namespace ID --policy overwrite --apply`; its"
+                + " name begins with the ID. The subfolder gray has gray releases, to publish again"
+                + " by hand. This finding ends after a day",
+            "丢失的版本保存在数据目录的 set-aside 中。请用 `pharos config import FILE --namespace ID --policy"
+                + " overwrite --apply` 导入每个 zip 文件，文件名以 ID 开头。子目录 gray 中是灰度版本，需要手动重新发布。此提示一天后消失"),
     VERSIONS_DROPPED(
             "changes-lost",
             "after an operator's decision, the database lacks versions of {count}"
                     + " configurations that this node served",
             "按运维人员的决定，数据库中已没有本节点提供过的 {count} 个配置的版本",
-            "the versions are in the folder set-aside of the data folder, as zip files to"
-                    + " import; this finding ends after a day, and stays in the log",
-            "这些版本以可导入的 zip 文件保存在数据目录的 set-aside 中；此提示一天后消失，日志中仍有记录"),
+            "these versions are in the folder set-aside of the data folder. Import each zip file"
+                + " with `pharos config import FILE --namespace ID --policy overwrite --apply`; its"
+                + " name begins with the ID. The subfolder gray has gray releases, to publish again"
+                + " by hand. This finding ends after a day",
+            "这些版本保存在数据目录的 set-aside 中。请用 `pharos config import FILE --namespace ID --policy"
+                + " overwrite --apply` 导入每个 zip 文件，文件名以 ID 开头。子目录 gray 中是灰度版本，需要手动重新发布。此提示一天后消失"),
 
     // The node and its machine.
     SETTING_DIFFERS(
@@ -700,7 +750,7 @@ public enum FindingKind {
     NAMESPACE_NAME_USED(
             "namespace-name-used",
             "clients use \"{place}\" as their namespace, but that is the name of a namespace and"
-                + " not its id, so they do not get its configurations and services: {clients}",
+                    + " not its id, so they do not get its configurations and services: {clients}",
             "客户端把“{place}”用作命名空间，但它是命名空间的名称而不是 ID，因此获取不到该命名空间的配置和服务：{clients}",
             "set the namespace of these clients to the id {id}, and restart them",
             "请将这些客户端的命名空间改为 ID {id}，然后重启它们"),

@@ -58,6 +58,9 @@ public final class ConfigStateMachine implements ConfigReplica {
     /** Views of the {@code cipher-} configurations as they are stored. */
     private final Map<ConfigKey, ConfigView> storedCiphers = new ConcurrentSkipListMap<>();
 
+    /** Views of the configurations that have gray releases. */
+    private final Map<ConfigKey, ConfigView> withGrays = new ConcurrentSkipListMap<>();
+
     private volatile Decryption decryption = (_, content) -> content;
     private volatile long revision;
 
@@ -221,6 +224,13 @@ public final class ConfigStateMachine implements ConfigReplica {
         return publishedViews.all();
     }
 
+    /**
+     * Returns the configurations that have gray releases, ordered by namespace, group and data id.
+     */
+    public Collection<ConfigView> withGrays() {
+        return Collections.unmodifiableCollection(withGrays.values());
+    }
+
     /** Returns the history of all configurations, in no order. */
     public Stream<HistoryRow> historyRows() {
         return history.values().stream().flatMap(List::stream);
@@ -319,6 +329,8 @@ public final class ConfigStateMachine implements ConfigReplica {
             now = now.map(stored -> stored.map(decryption));
         }
         publishedViews.set(key, now.map(EncodedValue::new));
+        now.filter(view -> !view.grays().isEmpty())
+                .ifPresentOrElse(view -> withGrays.put(key, view), () -> withGrays.remove(key));
         publishHistory(key);
         publishFormal(
                 key.namespace(),

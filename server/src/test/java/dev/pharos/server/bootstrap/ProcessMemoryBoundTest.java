@@ -19,7 +19,7 @@ import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.ManualRuntime;
 import dev.pharos.server.push.PushDispatcher;
-import dev.pharos.server.service.config.PublishRequest;
+import dev.pharos.server.service.config.ConfigEdit;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
@@ -421,16 +421,15 @@ final class ProcessMemoryBoundTest {
     private CompletionStage<Void> publish(
             Caller caller, String dataId, String text, Optional<GrayRelease.Rule> gray) {
         return inside.configs()
-                .publish(
+                .write(
                         caller,
-                        new PublishRequest(
+                        new ConfigEdit.Replace(
                                 key(dataId),
                                 text,
                                 "",
                                 "",
                                 ConfigMetadata.NONE,
                                 gray,
-                                Optional.empty(),
-                                ""));
+                                Optional.empty()));
     }
 }

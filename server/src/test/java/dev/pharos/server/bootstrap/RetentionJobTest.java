@@ -3,7 +3,6 @@ package dev.pharos.server.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.access.AccessView;
-import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
@@ -17,10 +16,12 @@ import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.ManualRuntime;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.config.ConfigEdit;
+import dev.pharos.server.service.config.ConfigEditor;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.ConfigWriter;
+import dev.pharos.server.service.config.EditRules;
 import dev.pharos.server.service.config.NamespaceService;
-import dev.pharos.server.service.config.PublishRequest;
 import dev.pharos.server.service.config.WriteGuard;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.service.naming.InstanceService;
@@ -30,13 +31,14 @@ import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.CommandLog;
+import dev.pharos.server.spi.MemberLevels;
 import dev.pharos.server.spi.StateMemoryLimits;
 import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Automatic removal of old history and unused instance overrides. */
@@ -75,7 +77,14 @@ final class RetentionJobTest {
                     WriteGuard.NONE);
     private final ConfigService configs =
             new ConfigService(
-                    runtime, new ConfigValidator(1000), configWriter, stateMachine, dispatcher);
+                    new ConfigEditor(
+                            runtime,
+                            configWriter,
+                            new EditRules(new ConfigValidator(1000), stateMachine),
+                            new LevelGate(
+                                    MemberLevels.ALONE,
+                                    new StateMachines(naming, stateMachine, List.of()))),
+                    dispatcher);
     private boolean leads = true;
     private final NamingValidator validator = new NamingValidator(1000);
     private final NamingWriter writer =
@@ -233,16 +242,6 @@ final class RetentionJobTest {
     }
 
     private void publish(ConfigKey key, String text) {
-        PublishRequest request =
-                new PublishRequest(
-                        key,
-                        text,
-                        "",
-                        "",
-                        ConfigMetadata.NONE,
-                        Optional.empty(),
-                        Optional.empty(),
-                        "");
-        configs.publish(CALLER, request).toCompletableFuture().join();
+        configs.write(CALLER, ConfigEdit.Replace.of(key, text)).toCompletableFuture().join();
     }
 }

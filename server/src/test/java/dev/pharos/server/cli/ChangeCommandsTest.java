@@ -1,9 +1,11 @@
 package dev.pharos.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.CliNode.Result;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -150,6 +152,95 @@ final class ChangeCommandsTest {
         assertThat(ann(gray).exits(0).out()).contains("50% of all addresses", "-1\n+2");
         ann(gray + " --promote").exits(0);
         assertThat(content("gray", "a")).isEqualTo("2");
+    }
+
+    @Test
+    void everyPublicationSaysWhatGrayClientsGet() throws IOException {
+        at.publish("held", "g", "a", "1");
+        at.publish("held", "g", "b", "1");
+        at.publish("held", "g", "c", "1");
+        String key = " --group g --namespace held";
+        ann("config gray a % --address 127.0.2.7" + key, write("held", "gray")).exits(0);
+        at.poll("127.0.2.7", "held", "a", "gray");
+        await().until(() -> ann("config listeners a" + key).out().contains("127.0.2.7"));
+        String warning = "g/a has a gray release for 127.0.2.7";
+
+        assertThat(ann("config put a % --wait" + key, write("held", "2")).exits(1).err())
+                .contains(
+                        warning,
+                        "config gray a" + key + " --stop",
+                        "a gray release keeps it from 1 listener",
+                        "0 of 1 listeners");
+        assertThat(
+                        CliNode.run(
+                                        "config put a % --server %" + key,
+                                        write("held", "3"),
+                                        at.base())
+                                .exits(0)
+                                .err())
+                .as("without a login")
+                .contains(warning);
+        Path root = folder.resolve("held-git");
+        ann("config pull % --namespace held", root).exits(0);
+        assertThat(ann("config sync %", root).exits(0).err()).contains(warning);
+        write("held-git/g/a", "4");
+        assertThat(ann("config sync % --apply", root).exits(0).err()).containsOnlyOnce(warning);
+
+        Files.delete(root.resolve("g/a"));
+        assertThat(ann("config sync % --prune --apply", root).exits(0).err())
+                .contains("the removal of g/a also ends its gray release for 127.0.2.7");
+        assertThat(ann("config gray a" + key).exits(1).out()).contains("has no gray release");
+    }
+
+    @Test
+    void forceAcceptsOnlyTheNamedFiles() throws IOException {
+        at.as("admin", "namespace create forced").exits(0);
+        Path first = write("forced/g/a.json", "{");
+        Path second = write("forced/g/b.json", "{");
+        Path root = folder.resolve("forced");
+        String sync = "config sync % --namespace forced --apply";
+
+        assertThat(ann(sync + " --force=g/a.json", root).exits(2).err())
+                .contains("1 file cannot be parsed", "--force=g/b.json");
+        assertThat(ann(sync + " --force=typo", root).exits(2).err())
+                .contains("matches no configuration");
+        assertThat(
+                        ann(
+                                        "request create % % --namespace forced --note n"
+                                                + " --force=a.json",
+                                        first, second)
+                                .exits(2)
+                                .err())
+                .contains("b.json");
+        ann("request create --force % % --namespace forced --note n", first, second).exits(0);
+        ann(sync + " --force=a.json %", root, "--force=" + second).exits(0);
+        assertThat(content("forced", "b.json")).isEqualTo("{");
+    }
+
+    @Test
+    void aNamespaceChecksTheSyntaxOfClientsOnRequest() throws IOException {
+        at.publish("strict", "g", "old.json", "{");
+        ann("namespace check-syntax strict").exits(2);
+        at.as("admin", "namespace check-syntax strict").exits(0);
+        assertThat(ann("namespace list --json").out()).contains("\"checksSyntax\":true");
+
+        assertThatThrownBy(() -> at.publish("strict", "g", "a.yaml", "a:\t1"))
+                .hasMessageContaining("the namespace strict checks the syntax");
+        at.publish("strict", "g", "a.yaml", "a: 1");
+        at.publish("strict", "g", "old.json", "{", "desc", "the content stays");
+        at.as("admin", "namespace check-syntax strict --off").exits(0);
+        at.publish("strict", "g", "a.yaml", "a:\t1");
+    }
+
+    @Test
+    void putKeepsADescriptionThatIsSetAtTheSameTime() throws IOException {
+        at.publish("kept", "g", "a", "1", "desc", "new", "type", "yaml");
+
+        at.publish("kept", "g", "a", "2", "desc", "as put has read it", "keep", "desc,type");
+
+        JsonObject stored = at.stored("kept", "g", "a");
+        assertThat(Stream.of("content", "desc", "type").map(name -> stored.text(name, "")))
+                .containsExactly("2", "new", "yaml");
     }
 
     @Test

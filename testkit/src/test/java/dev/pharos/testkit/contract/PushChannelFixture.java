@@ -34,9 +34,10 @@ import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.agent.AgentService;
+import dev.pharos.server.service.config.ConfigEditor;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.ConfigWriter;
-import dev.pharos.server.service.config.EditWriter;
+import dev.pharos.server.service.config.EditRules;
 import dev.pharos.server.service.config.WriteGuard;
 import dev.pharos.server.service.lock.LockService;
 import dev.pharos.server.service.mcp.McpService;
@@ -142,7 +143,12 @@ final class PushChannelFixture implements AutoCloseable {
                         WriteGuard.NONE);
         ConfigService configs =
                 new ConfigService(
-                        runtime, configValidator, configWriter, configStateMachine, dispatcher);
+                        new ConfigEditor(
+                                runtime,
+                                configWriter,
+                                new EditRules(configValidator, configStateMachine),
+                                new LevelGate(MemberLevels.ALONE, state)),
+                        dispatcher);
         InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         sender =
                 UdpSender.open(
@@ -156,12 +162,8 @@ final class PushChannelFixture implements AutoCloseable {
         AccessControl access = new AccessControl(() -> AccessView.EMPTY);
         PatternSubscriptionService.Limits limits = new PatternSubscriptionService.Limits(9, 9);
         ServiceCatalogService catalog = new ServiceCatalogService(validator, writer, naming);
-        LevelGate gate = new LevelGate(MemberLevels.ALONE, state);
-        VersionStore versions =
-                new VersionStore(
-                        runtime,
-                        configs,
-                        new EditWriter(runtime, configWriter, configValidator, gate));
+
+        VersionStore versions = new VersionStore(runtime, configs);
         VersionEndpoints endpoints = new VersionEndpoints(registering, catalog);
         RpcDispatcher.Services services =
                 new RpcDispatcher.Services(

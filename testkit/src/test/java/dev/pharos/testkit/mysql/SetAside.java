@@ -25,7 +25,8 @@ final class SetAside {
             return contents;
         }
         try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+            for (Path file :
+                    files.filter(one -> one.toString().endsWith(".zip")).sorted().toList()) {
                 try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(file))) {
                     for (ZipEntry one = zip.getNextEntry(); one != null; one = zip.getNextEntry()) {
                         if (!one.getName().startsWith(".")) {

@@ -23,11 +23,13 @@ import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.response.ConfigResponses;
 import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.response.Results;
+import dev.pharos.server.service.config.ConfigEdit;
+import dev.pharos.server.service.config.ConfigEditor;
 import dev.pharos.server.service.config.ConfigService;
-import dev.pharos.server.service.config.PublishRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes and removes configurations. */
@@ -49,6 +51,16 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                     .in(
                             CONFIG_V1,
                             text("acceptsBlank").about("for pharos migrate import").is("true"));
+    private static final Param<List<String>> KEPT =
+            Param.<List<String>>of(_ -> List.of())
+                    .in(
+                            CONFIG_V1,
+                            text("keep")
+                                    .about(
+                                            "for pharos config put: which of type, desc, use,"
+                                                    + " effect and schema keep their stored values")
+                                    .as(CommaList::parse)
+                                    .or(List.of()));
     private static final Param<Optional<GrayRelease.Rule>> GRAY =
             Param.of(
                     header("betaIps")
@@ -119,7 +131,8 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                                 CONDITION,
                                 AUTHOR,
                                 ENCRYPTED_KEY,
-                                ACCEPTS_BLANK)
+                                ACCEPTS_BLANK,
+                                KEPT)
                         .async(this::publish),
                 put(USER, "Changes the description and the tags of a configuration")
                         .at("/v3/admin/cs/config/metadata")
@@ -153,18 +166,41 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
     }
 
     private CompletionStage<HttpResponse> publish(Request request) {
-        PublishRequest publish =
-                new PublishRequest(
-                        request.get(KEY),
-                        request.get(CONTENT),
-                        request.get(TYPE),
-                        request.get(ENCRYPTED_KEY),
-                        request.get(DESCRIPTION),
-                        request.get(GRAY),
-                        request.get(CONDITION),
-                        request.get(AUTHOR),
-                        request.get(ACCEPTS_BLANK));
-        return Responses.done(request, configs.publish(request.caller(), publish));
+        ConfigEditor.Options options =
+                new ConfigEditor.Options(request.get(AUTHOR), request.get(ACCEPTS_BLANK));
+        return Responses.done(
+                request, configs.editor().write(request.caller(), edit(request), options));
+    }
+
+    private static ConfigEdit edit(Request request) {
+        List<String> kept = request.get(KEPT);
+        ConfigMetadata sent = request.get(DESCRIPTION);
+        if (kept.isEmpty() || request.get(GRAY).isPresent()) {
+            return new ConfigEdit.Replace(
+                    request.get(KEY),
+                    request.get(CONTENT),
+                    request.get(TYPE),
+                    request.get(ENCRYPTED_KEY),
+                    sent,
+                    request.get(GRAY),
+                    request.get(CONDITION));
+        }
+        BiFunction<String, Optional<String>, Optional<String>> unlessKept =
+                (name, value) ->
+                        kept.contains(name) ? Optional.empty() : Optional.of(value.orElse(""));
+        return new ConfigEdit.Patch(
+                request.get(KEY),
+                Optional.of(request.get(CONTENT)),
+                unlessKept.apply("type", Optional.of(request.get(TYPE))),
+                Optional.of(request.get(ENCRYPTED_KEY)),
+                new ConfigMetadata(
+                        sent.app(),
+                        sent.tags(),
+                        unlessKept.apply("desc", sent.desc()),
+                        unlessKept.apply("use", sent.use()),
+                        unlessKept.apply("effect", sent.effect()),
+                        unlessKept.apply("schema", sent.schema())),
+                request.get(CONDITION));
     }
 
     private CompletionStage<HttpResponse> updateMetadata(Request request) {

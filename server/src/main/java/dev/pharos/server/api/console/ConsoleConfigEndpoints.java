@@ -30,6 +30,7 @@ import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.api.transfer.ConfigTransfers;
 import dev.pharos.server.service.Page;
+import dev.pharos.server.service.config.ConfigEdit;
 import dev.pharos.server.service.config.ConfigListService;
 import dev.pharos.server.service.config.ConfigSearch;
 import dev.pharos.server.service.config.ConfigService;
@@ -109,17 +110,16 @@ public record ConsoleConfigEndpoints(
             raw("configTags").as(CommaList::parse).optional();
     private static final Param<Optional<String>> NEW_DESC =
             raw("desc").as(String::strip).optional();
-    private static final Param<ConfigVersionService.Edit> EDIT =
+    private static final Param<ConfigMetadata> NEW_METADATA =
             Param.of(
                     r ->
-                            new ConfigVersionService.Edit(
-                                    r.get(NEW_CONTENT),
-                                    r.get(NEW_TYPE),
+                            new ConfigMetadata(
                                     r.get(NEW_APP),
                                     r.get(NEW_TAGS),
-                                    r.get(NEW_DESC)),
-                    NEW_CONTENT,
-                    NEW_TYPE,
+                                    r.get(NEW_DESC),
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    Optional.empty()),
                     NEW_APP,
                     NEW_TAGS,
                     NEW_DESC);
@@ -132,7 +132,7 @@ public record ConsoleConfigEndpoints(
         return List.of(
                 patch(USER, "Changes the named parts of a configuration, or rolls it back")
                         .at("/v3/console/ops/config")
-                        .takes(KEY, EDIT, BASE_ROW, CONDITION)
+                        .takes(KEY, NEW_CONTENT, NEW_TYPE, NEW_METADATA, BASE_ROW, CONDITION)
                         .blocking(this::edit),
                 get(USER, "Finds configurations by parts of their names and contents")
                         .at("/v3/console/ops/config/list")
@@ -173,9 +173,15 @@ public record ConsoleConfigEndpoints(
         Caller caller = request.caller();
         Optional<HistoryRow.Body> former =
                 request.get(BASE_ROW).map(row -> versions.version(caller, key, row));
-        versions.edit(caller, key, request.get(EDIT), former, request.get(CONDITION))
-                .toCompletableFuture()
-                .join();
+        ConfigEdit.Patch patch =
+                new ConfigEdit.Patch(
+                        key,
+                        request.get(NEW_CONTENT),
+                        request.get(NEW_TYPE),
+                        Optional.empty(),
+                        request.get(NEW_METADATA),
+                        request.get(CONDITION));
+        versions.edit(caller, patch, former).toCompletableFuture().join();
         return Results.flag(true);
     }
 

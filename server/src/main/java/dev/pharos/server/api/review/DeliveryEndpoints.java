@@ -57,6 +57,7 @@ public record DeliveryEndpoints(DeliveryService deliveries, RequestService reque
                         json.number("listeners", delivery.listeners())
                                 .number("upToDate", delivery.listeners() - lagging.size())
                                 .number("onGray", delivery.onGray())
+                                .number("heldByGray", delivery.heldByGray())
                                 .objects(
                                         "lagging",
                                         lagging.stream()

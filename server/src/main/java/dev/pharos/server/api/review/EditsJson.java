@@ -1,5 +1,8 @@
 package dev.pharos.server.api.review;
 
+import dev.pharos.core.config.ConfigCommand;
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
@@ -7,11 +10,11 @@ import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.service.config.ChangePlanner;
 import dev.pharos.server.service.config.ConfigEdit;
-import dev.pharos.server.service.config.ConfigVersionService;
+import dev.pharos.server.service.config.ConfigTypes;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads the list {@code changes} in the body of a request. Fails: {@code Invalid}. */
@@ -36,9 +39,10 @@ final class EditsJson {
 
     private EditsJson() {}
 
-    static ChangePlanner.Edits read(JsonObject body, Namespace namespace, boolean isForced) {
+    static ChangePlanner.Edits read(
+            JsonObject body, Namespace namespace, Predicate<ConfigKey> forced) {
         List<ConfigEdit> edits = new ArrayList<>();
-        Map<ConfigKey, String> bases = new HashMap<>();
+
         for (JsonObject one : body.objects("changes")) {
             for (String name : one.names()) {
                 if (!MEMBERS.contains(name)) {
@@ -51,37 +55,46 @@ final class EditsJson {
                             namespace,
                             one.text("groupName", "DEFAULT_GROUP"),
                             one.text("dataId", ""));
-            one.text("baseMd5").ifPresent(md5 -> bases.put(key, md5));
+
             edits.add(edit(key, one));
         }
-        return new ChangePlanner.Edits(edits, bases, isForced);
+        return new ChangePlanner.Edits(edits, forced, false);
     }
 
     private static ConfigEdit edit(ConfigKey key, JsonObject one) {
+        Optional<ConfigCommand.Expected> expected =
+                one.text("baseMd5").map(md5 -> new ConfigCommand.Expected(md5, true));
         List<ConfigEdit> named = new ArrayList<>();
         if (one.flag("remove", false)) {
-            named.add(new ConfigEdit.Remove(key));
+            named.add(new ConfigEdit.Remove(key, expected));
         }
         if (one.flag("keep", false)) {
-            named.add(new ConfigEdit.Keep(key));
+            named.add(new ConfigEdit.Keep(key, expected));
         }
         one.text("from")
                 .ifPresent(
                         from ->
                                 named.add(
                                         new ConfigEdit.Copy(
-                                                key, Namespace.of(from), one.text("fromMd5"))));
+                                                key,
+                                                Namespace.of(from),
+                                                one.text("fromMd5"),
+                                                expected)));
         if (Stream.of("content", "type", "desc", "appName", "configTags").anyMatch(one::has)) {
             named.add(
-                    new ConfigEdit.Put(
+                    new ConfigEdit.Patch(
                             key,
-                            new ConfigVersionService.Edit(
-                                    one.text("content"),
-                                    one.text("type").filter(type -> !type.isBlank()),
+                            one.text("content"),
+                            one.text("type").filter(type -> !type.isBlank()).map(EditsJson::type),
+                            one.text("encryptedDataKey"),
+                            new ConfigMetadata(
                                     one.text("appName").map(String::strip),
                                     one.text("configTags").map(CommaList::parse),
-                                    one.text("desc").map(String::strip)),
-                            one.text("encryptedDataKey")));
+                                    one.text("desc").map(String::strip),
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    Optional.empty()),
+                            expected));
         }
         if (named.size() != 1) {
             throw Field.invalid(
@@ -90,5 +103,15 @@ final class EditsJson {
                     "one of content, from, remove and keep");
         }
         return named.getFirst();
+    }
+
+    private static String type(String word) {
+        return ConfigTypes.ofWord(word)
+                .orElseThrow(
+                        () ->
+                                Field.invalid(
+                                        "type",
+                                        word,
+                                        "one of " + String.join(", ", ConfigContent.TYPES)));
     }
 }

@@ -19,7 +19,7 @@ import dev.pharos.server.service.review.ProtectionService;
 import java.util.List;
 import java.util.Optional;
 
-/** Protected namespaces. */
+/** The safeguards of namespaces: protection and the syntax check. */
 public record ProtectionEndpoints(ProtectionService protections) implements Endpoints {
 
     /** No default: a mistyped name of the parameter must not mark the public namespace. */
@@ -47,7 +47,22 @@ public record ProtectionEndpoints(ProtectionService protections) implements Endp
                 delete(ADMIN, "Ends the protection of a namespace")
                         .at(paths("/namespace/protection"))
                         .takes(MARKED)
-                        .blocking(this::unprotect));
+                        .blocking(this::unprotect),
+                get(USER, "Lists the namespaces that check the syntax of all writes")
+                        .at(paths("/namespace/syntax-check"))
+                        .immediate(
+                                _ ->
+                                        Results.list(
+                                                protections.syntaxChecked(),
+                                                (json, one) -> json.text("namespaceId", one.id()))),
+                put(ADMIN, "Makes a namespace refuse contents that do not parse, on every API")
+                        .at(paths("/namespace/syntax-check"))
+                        .takes(MARKED)
+                        .blocking(request -> checkSyntax(request, true)),
+                delete(ADMIN, "Ends the syntax check of a namespace")
+                        .at(paths("/namespace/syntax-check"))
+                        .takes(MARKED)
+                        .blocking(request -> checkSyntax(request, false)));
     }
 
     private HttpResponse list(Request request) {
@@ -74,6 +89,11 @@ public record ProtectionEndpoints(ProtectionService protections) implements Endp
 
     private HttpResponse unprotect(Request request) {
         protections.unprotect(request.caller(), request.get(MARKED));
+        return Results.flag(true);
+    }
+
+    private HttpResponse checkSyntax(Request request, boolean isOn) {
+        protections.checkSyntax(request.caller(), request.get(MARKED), isOn);
         return Results.flag(true);
     }
 }

@@ -10,6 +10,8 @@ import static dev.pharos.server.api.review.ReviewParams.REVISION;
 import static dev.pharos.server.api.review.ReviewParams.RULE;
 import static dev.pharos.server.api.review.ReviewParams.paths;
 
+import dev.pharos.core.model.CommaList;
+import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.review.ChangeRequest;
 import dev.pharos.server.api.config.ConfigBodies;
@@ -30,8 +32,8 @@ import dev.pharos.server.service.config.ConfigEdit;
 import dev.pharos.server.service.config.ConfigImportService;
 import dev.pharos.server.service.review.RequestService;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Change requests. Each change answers with the request as it is then. */
 public record RequestEndpoints(
@@ -40,8 +42,15 @@ public record RequestEndpoints(
 
     private static final Param<JsonObject> BODY = jsonObject("note", "changes");
 
-    private static final Param<Boolean> FORCE =
-            text("force").about("accepts contents that do not parse").flag().or(false);
+    private static final Param<Predicate<ConfigKey>> FORCE =
+            Param.of(
+                    text("force").about("accepts contents that do not parse").flag().or(false),
+                    text("forceOnly")
+                            .about("accepts them only for these GROUP/DATA_ID, with commas between")
+                            .as(CommaList::parse)
+                            .or(List.of()),
+                    (isAll, names) ->
+                            key -> isAll || names.contains(key.group() + "/" + key.dataId()));
 
     private static final Param<RequestService.Start> START =
             text("publish")
@@ -222,14 +231,13 @@ public record RequestEndpoints(
                         namespace, request.get(TransferEndpoints.POLICY), "");
         ImportPreview preview =
                 transfers.preview(request.get(TransferEndpoints.ARCHIVE), request.caller(), target);
-        List<ConfigEdit> edits =
-                preview.requests().stream().<ConfigEdit>map(ConfigEdit.Import::new).toList();
+        List<ConfigEdit> edits = preview.edits();
         ChangeRequest created =
                 requests.create(
                                 request.caller(),
                                 namespace,
                                 request.get(NOTE),
-                                new ChangePlanner.Edits(edits, Map.of(), request.get(FORCE)),
+                                new ChangePlanner.Edits(edits, request.get(FORCE), true),
                                 RequestService.Start.REVIEW)
                         .orElseThrow();
         return Results.object(to -> preview.writeRemarks(json(request).summary(to, created)));

@@ -15,9 +15,10 @@ import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.rpc.RpcCall.Answerer;
+import dev.pharos.server.service.config.ConfigEdit;
+import dev.pharos.server.service.config.ConfigEditor;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.ConfigService.ListenedConfig;
-import dev.pharos.server.service.config.PublishRequest;
 import dev.pharos.server.spi.Caller;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,17 +150,17 @@ final class ConfigRpc {
 
     private CompletionStage<Payload> publish(RpcCall call) {
         Map<String, String> more = call.json().textMap("additionMap");
-        PublishRequest request =
-                new PublishRequest(
+        ConfigEdit edit =
+                new ConfigEdit.Replace(
                         key(call.json()),
                         call.json().text("content", ""),
                         more.getOrDefault("type", ""),
                         more.getOrDefault("encryptedDataKey", ""),
                         description(more),
                         gray(more),
-                        Expected.ofNacos(call.json().text("casMd5")),
-                        more.getOrDefault("src_user", ""));
-        return RpcResponses.after(configs.publish(call.writer(), request), call, DONE);
+                        Expected.ofNacos(call.json().text("casMd5")));
+        var options = new ConfigEditor.Options(more.getOrDefault("src_user", ""), false);
+        return RpcResponses.after(configs.editor().write(call.writer(), edit, options), call, DONE);
     }
 
     private static ConfigMetadata description(Map<String, String> more) {

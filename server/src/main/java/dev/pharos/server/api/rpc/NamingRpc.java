@@ -77,7 +77,7 @@ final class NamingRpc {
             client.setHasInstances();
             return RpcResponses.after(
                     instanceService.register(
-                            call.caller(), service, client.id(), List.of(instance)),
+                            call.writer(), service, client.id(), List.of(instance)),
                     call,
                     REGISTERED);
         }
@@ -95,7 +95,7 @@ final class NamingRpc {
     }
 
     private CompletionStage<Payload> persistent(RpcCall call) {
-        Caller caller = call.caller();
+        Caller caller = call.writer();
         ServiceName service = call.service();
         Instance instance = instance(service, described(call), false);
         if (call.hasText(REGISTER)) {
@@ -125,7 +125,7 @@ final class NamingRpc {
                         .toList();
         call.client().setHasInstances();
         return RpcResponses.after(
-                instanceService.register(call.caller(), service, call.client().id(), instances),
+                instanceService.register(call.writer(), service, call.client().id(), instances),
                 call,
                 REGISTERED_ALL);
     }

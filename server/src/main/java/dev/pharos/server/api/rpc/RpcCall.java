@@ -49,7 +49,7 @@ record RpcCall(
     }
 
     /**
-     * Returns the caller of a change of configurations, whom a protected namespace asks for a
+     * Returns the caller of a change, with its token, because a protected namespace asks for a
      * login.
      */
     Caller writer() {

@@ -7,9 +7,9 @@ import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.ResultCode;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.api.transfer.TransferOutcome.Refusal;
+import dev.pharos.server.service.config.ConfigEdit;
 import dev.pharos.server.service.config.ImportStep;
 import dev.pharos.server.service.config.ImportStep.Action;
-import dev.pharos.server.service.config.PublishRequest;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,11 +27,11 @@ public final class ImportPreview {
     }
 
     /**
-     * Returns the requests that create or overwrite a configuration.
+     * Returns the edits that create or overwrite a configuration.
      *
      * <p>Fails: throws {@code FailedPrecondition} if the import would not store all that it should.
      */
-    public List<PublishRequest> requests() {
+    public List<ConfigEdit> edits() {
         if (refusal.isPresent()) {
             throw new FaultException(
                     new Fault.FailedPrecondition(
@@ -47,7 +47,7 @@ public final class ImportPreview {
                                 step.reason()));
             }
         }
-        return steps.stream().flatMap(step -> step.request().stream()).toList();
+        return steps.stream().flatMap(step -> step.edit().stream()).toList();
     }
 
     /** Returns the answer. A refusal has status 200 and its code, as that of the import has. */

@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.storage;
 
+import dev.pharos.core.access.AccessView;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.server.service.account.AccountRestore;
 import dev.pharos.server.spi.NacosAccounts;
@@ -24,15 +25,15 @@ final class DatabaseRestore implements AutoCloseable {
     private final Optional<NacosAccounts.Exchange> accountTables;
 
     /**
-     * Locks the accounts if they are to be replaced. Order: before the node's log starts, or nodes
-     * that join would take the accounts over as they are.
+     * Locks the accounts unless the database keeps them. Order: before the node's log starts, or
+     * nodes that join would take the accounts over as they are.
      */
     DatabaseRestore(PendingRestore pending, MysqlLog configs, NacosAccounts accounts)
             throws IOException {
         this.pending = pending;
         this.configs = configs;
         this.accountTables =
-                pending.policy() == RestorePolicy.REPLACE
+                pending.policy() != RestorePolicy.KEEP
                         ? Optional.of(lock(accounts))
                         : Optional.empty();
     }
@@ -65,17 +66,37 @@ final class DatabaseRestore implements AutoCloseable {
      */
     void write(StateSnapshot backup, LongFunction<Optional<HistoryRow.Body>> bodies)
             throws IOException {
+        if (pending.policy() == RestorePolicy.STOP) {
+            requireSameAccounts(backup.access());
+        }
         if (pending.policy() != RestorePolicy.KEEP) {
             configs.recovery()
                     .restore(backup.configs(), bodies, pending.policy(), pending.remedy());
-            if (accountTables.isPresent()) {
-                AccountRestore.write(accountTables.get(), backup.access());
+            if (pending.policy() == RestorePolicy.REPLACE) {
+                AccountRestore.write(accountTables.orElseThrow(), backup.access());
             }
             pending.complete();
         } else if (configs.recovery().keep()) {
             pending.complete();
         }
         configs.keepCopy();
+    }
+
+    /**
+     * Refuses the start if the backup would bring back accounts that the database has removed or
+     * changed.
+     */
+    private void requireSameAccounts(AccessView backup) throws IOException {
+        long revived = AccountRestore.countRevived(accountTables.orElseThrow(), backup);
+        if (revived > 0) {
+            throw new IOException(
+                    "the data folder was restored from a backup with "
+                            + revived
+                            + " users, passwords, roles or permissions that the database does not"
+                            + " have (expected: "
+                            + pending.remedy()
+                            + ")");
+        }
     }
 
     @Override

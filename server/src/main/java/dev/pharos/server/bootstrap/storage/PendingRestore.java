@@ -52,7 +52,10 @@ public record PendingRestore(Path folder, RestorePolicy policy, String backup) {
         String command =
                 "pharos restore %s --data %s --force"
                         .formatted(ShellWords.quoted(backup), ShellWords.quoted(folder.toString()));
-        return "`%s` and a start replace its configurations; `%s --keep-database` leaves them"
-                .formatted(command, command);
+        return "`"
+                + command
+                + "` and a start replace its configurations and accounts; `"
+                + command
+                + " --keep-database` leaves them";
     }
 }

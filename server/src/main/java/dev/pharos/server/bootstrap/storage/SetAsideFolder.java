@@ -2,11 +2,10 @@ package dev.pharos.server.bootstrap.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
-import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.transfer.ConfigArchive;
 import dev.pharos.server.files.FileUtils;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.io.OutputStream;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -22,13 +22,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
  * Versions that a node has stopped serving although the database no longer has them. Each occasion
- * has a folder with one export file for each namespace, so an import brings them back.
+ * has a folder with export files, which an import accepts. Gray releases are in a subfolder,
+ * because an import cannot publish them.
  */
 record SetAsideFolder(Path path) {
     private static final DateTimeFormatter TIME =
@@ -38,27 +38,23 @@ record SetAsideFolder(Path path) {
     /** As long as the history is kept by default. */
     private static final Duration KEPT = Duration.ofDays(30);
 
+    /**
+     * Limits of one file. An import is one change request, which also has to hold the versions that
+     * it replaces.
+     */
+    private static final int FILE_CONFIGS_MAX = 2_000;
+
+    private static final long FILE_BYTES_MAX = 3 << 20;
+
     /** Writes the versions, and returns their folder. Durable on return. */
     Path add(List<ConfigView> views, Instant now) throws IOException {
         Files.createDirectories(path);
         deleteOlderThan(now.minus(KEPT));
-        Map<String, List<Configuration>> files = new TreeMap<>();
-        for (ConfigView view : views) {
-            String name = URLEncoder.encode(view.key().namespace().toString(), UTF_8);
-            view.formal()
-                    .ifPresent(
-                            one ->
-                                    files.computeIfAbsent(name + ".zip", _ -> new ArrayList<>())
-                                            .add(one));
-            for (GrayRelease gray : view.grays()) {
-                files.computeIfAbsent(name + ".gray.zip", _ -> new ArrayList<>())
-                        .add(asConfiguration(view.key(), gray));
-            }
-        }
         Path folder = Files.createDirectory(path.resolve(TIME.format(now)));
         try {
-            for (Map.Entry<String, List<Configuration>> file : files.entrySet()) {
-                write(unused(folder, file.getKey()), file.getValue());
+            writeFormal(folder, views);
+            for (ConfigView view : views) {
+                writeGrays(folder.resolve("gray"), view);
             }
         } catch (IOException e) {
             FileUtils.delete(folder); // the caller tries again
@@ -69,43 +65,88 @@ record SetAsideFolder(Path path) {
         return folder;
     }
 
-    /** On Windows and macOS, namespaces that differ only in case would share a file. */
-    private static Path unused(Path folder, String name) {
-        Path file = folder.resolve(name);
+    private static void writeFormal(Path folder, List<ConfigView> views) throws IOException {
+        Map<Namespace, List<Configuration>> byNamespace = new TreeMap<>();
+        for (ConfigView view : views) {
+            view.formal()
+                    .ifPresent(
+                            one ->
+                                    byNamespace
+                                            .computeIfAbsent(
+                                                    view.key().namespace(), _ -> new ArrayList<>())
+                                            .add(one));
+        }
+        for (Map.Entry<Namespace, List<Configuration>> namespace : byNamespace.entrySet()) {
+            for (List<Configuration> part : parts(namespace.getValue())) {
+                Path file = unused(folder, namespace.getKey().id(), ".zip");
+                try (OutputStream out = Files.newOutputStream(file)) {
+                    ConfigArchive.write(out, part, true);
+                }
+                FileUtils.sync(file);
+            }
+        }
+    }
+
+    private static List<List<Configuration>> parts(List<Configuration> configs) {
+        List<List<Configuration>> parts = new ArrayList<>();
+        long bytes = 0;
+        for (Configuration config : configs) {
+            if (parts.isEmpty()
+                    || parts.getLast().size() == FILE_CONFIGS_MAX
+                    || bytes + config.bytes() > FILE_BYTES_MAX) {
+                parts.add(new ArrayList<>());
+                bytes = 0;
+            }
+            parts.getLast().add(config);
+            bytes += config.bytes();
+        }
+        return parts;
+    }
+
+    /**
+     * Writes the content of each gray release to a file, and adds a line with its name and its
+     * clients to {@code index.txt}.
+     */
+    private static void writeGrays(Path folder, ConfigView view) throws IOException {
+        for (GrayRelease gray : view.grays()) {
+            Files.createDirectories(folder);
+            Path file =
+                    Files.writeString(
+                            unused(folder, Long.toString(gray.id()), ".txt"),
+                            gray.content().text());
+            String clients =
+                    switch (gray.rule()) {
+                        case GrayRelease.AddressRule(String ips) -> "addresses " + ips;
+                        case GrayRelease.TagRule(String tag) -> "tag " + tag;
+                    };
+            Path index =
+                    Files.writeString(
+                            folder.resolve("index.txt"),
+                            file.getFileName()
+                                    + ": gray release of "
+                                    + view.key()
+                                    + " for the "
+                                    + clients
+                                    + "\n",
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.APPEND);
+            FileUtils.sync(file);
+            FileUtils.sync(index);
+            FileUtils.sync(folder);
+        }
+    }
+
+    /**
+     * Returns a new file, with a number after its name if necessary. On Windows and macOS, names
+     * that differ only in case are the same file.
+     */
+    private static Path unused(Path folder, String name, String extension) {
+        String encoded = URLEncoder.encode(name, UTF_8);
+        Path file = folder.resolve(encoded + extension);
         for (int number = 2; Files.exists(file); number++) {
-            file = folder.resolve(number + "." + name);
+            file = folder.resolve(encoded + "+" + number + extension);
         }
         return file;
-    }
-
-    private static void write(Path file, List<Configuration> configs) throws IOException {
-        try (OutputStream out = Files.newOutputStream(file)) {
-            ConfigArchive.write(out, configs, true);
-        }
-        FileUtils.sync(file);
-    }
-
-    /** An export has no place for gray releases, so each gets a name of its own. */
-    private static Configuration asConfiguration(ConfigKey key, GrayRelease gray) {
-        String readers =
-                switch (gray.rule()) {
-                    case GrayRelease.AddressRule(String ips) -> "addresses " + ips;
-                    case GrayRelease.TagRule(String tag) -> "tag " + tag;
-                };
-        return new Configuration(
-                new ConfigKey(
-                        key.namespace(), key.group(), key.dataId() + "." + gray.rule().name()),
-                gray.id(),
-                gray.content(),
-                new ConfigMetadata(
-                        Optional.of(gray.app()),
-                        Optional.empty(),
-                        Optional.of("gray release for the " + readers),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty()),
-                gray.created(),
-                gray.modified());
     }
 
     private void deleteOlderThan(Instant limit) throws IOException {

@@ -28,6 +28,12 @@ public final class DeliveryWait {
     private final Map<String, String> query;
     private final Replacement replacement;
 
+    /**
+     * Whether every listener should get the formal version, so that a listener on a gray release is
+     * a failure.
+     */
+    private final boolean isForAll;
+
     /** Tells what has replaced the publication, since listeners are judged by what is current. */
     private interface Replacement {
         Optional<String> find() throws IOException;
@@ -42,7 +48,12 @@ public final class DeliveryWait {
     public record Result(Optional<JsonObject> delivery, Optional<String> failure) {}
 
     private DeliveryWait(
-            OpsClient ops, String path, Map<String, String> query, Replacement replacement) {
+            OpsClient ops,
+            String path,
+            Map<String, String> query,
+            Replacement replacement,
+            boolean isForAll) {
+        this.isForAll = isForAll;
         this.ops = ops;
         this.path = path;
         this.query = query;
@@ -55,13 +66,14 @@ public final class DeliveryWait {
                 ops,
                 "/config/delivery",
                 OpsClient.parameters(key),
-                () -> replaced(ops, key.namespace(), Map.of(key, md5)));
+                () -> replaced(ops, key.namespace(), Map.of(key, md5)),
+                true);
     }
 
     /** Follows whatever each listener of a configuration should have. */
     public static DeliveryWait ofListeners(OpsClient ops, ConfigKey key) {
         return new DeliveryWait(
-                ops, "/config/delivery", OpsClient.parameters(key), Optional::empty);
+                ops, "/config/delivery", OpsClient.parameters(key), Optional::empty, false);
     }
 
     /** Follows a request that is published or has a gray release, or whose gray release ends. */
@@ -71,7 +83,8 @@ public final class DeliveryWait {
                 ops,
                 "/request/delivery",
                 Map.of("id", String.valueOf(id)),
-                () -> replaced(ops, request, ops.request(id)));
+                () -> replaced(ops, request, ops.request(id)),
+                RequestText.isPublished(request));
     }
 
     /** Asks until the delivery is complete or the time is over, and reports each change. */
@@ -88,7 +101,11 @@ public final class DeliveryWait {
                 boolean isLate = System.nanoTime() - sinceNanos >= timeout.toNanos();
                 if (completeInARow == 2 || (isLate && completeInARow == 0)) {
                     return new Result(
-                            Optional.of(now), replacement.find().or(() -> shortfall(now, timeout)));
+                            Optional.of(now),
+                            replacement
+                                    .find()
+                                    .or(() -> shortfall(now, timeout))
+                                    .or(() -> heldBack(now)));
                 }
                 if (completeInARow == 0
                         && !last.map(DeliveryWait::count).equals(Optional.of(count(now)))) {
@@ -148,16 +165,40 @@ public final class DeliveryWait {
 
     private static String count(JsonObject delivery) {
         int listeners = delivery.integer("listeners", 0);
-        int onGray = delivery.integer("onGray", 0);
         if (listeners == 0) {
             return delivery.texts("silentNodes").isEmpty()
                     ? "nobody listens; clients get it when they next read it"
                     : "nobody listens at the nodes that answer";
         }
-        String all = delivery.integer("upToDate", 0) + " of " + listeners + " listeners have ";
-        return onGray == 0
-                ? all + "it"
-                : all + "what is meant for them; for " + onGray + " that is a gray release";
+        int upToDate = delivery.integer("upToDate", 0);
+        int held = heldByGray(delivery);
+        return held == 0
+                ? upToDate + " of " + listeners + " listeners have it"
+                : (upToDate - held)
+                        + " of "
+                        + listeners
+                        + " listeners have the content that is published for all, and "
+                        + held
+                        + (held == 1 ? " has" : " have")
+                        + " a gray release";
+    }
+
+    /**
+     * Returns the number of listeners whose gray release differs from the formal version. Release
+     * 0.3.0 reports only all gray listeners.
+     */
+    private static int heldByGray(JsonObject delivery) {
+        return delivery.integer("heldByGray", delivery.integer("onGray", 0));
+    }
+
+    private Optional<String> heldBack(JsonObject delivery) {
+        int held = heldByGray(delivery);
+        return isForAll && held > 0
+                ? Optional.of(
+                        "a gray release keeps it from "
+                                + Words.count(held, "listener")
+                                + "; stop that gray release to deliver it")
+                : Optional.empty();
     }
 
     private static int lagging(JsonObject delivery) {

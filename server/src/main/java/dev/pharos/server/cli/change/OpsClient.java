@@ -54,7 +54,21 @@ public record OpsClient(NodeClient node, String selection) {
 
     /** Returns the data of an answer that is a list. */
     public List<JsonObject> list(String path) throws IOException {
-        return envelope(node.find(OPS + path, Map.of())).objects("data");
+        return list(path, Map.of());
+    }
+
+    /** Returns the data of an answer that is a list. */
+    public List<JsonObject> list(String path, Map<String, String> query) throws IOException {
+        return envelope(node.find(OPS + path, query)).objects("data");
+    }
+
+    /**
+     * Returns the data of an answer that is a list; an empty list if the node is too old to have
+     * the endpoint.
+     */
+    public List<JsonObject> listIfSupported(String path) throws IOException {
+        NodeClient.Response response = node.find(OPS + path, Map.of());
+        return isUnknownPath(response) ? List.of() : envelope(response).objects("data");
     }
 
     /** Returns an answer that only the API of the console has, with its envelope. */
@@ -134,38 +148,42 @@ public record OpsClient(NodeClient node, String selection) {
         }
     }
 
-    /** Creates a request for review. */
-    public JsonObject propose(Namespace namespace, String note, List<Edit> edits, boolean isForced)
+    /**
+     * Creates a request for review. {@code force} has the parameters that accept contents which do
+     * not parse.
+     */
+    public JsonObject propose(
+            Namespace namespace, String note, List<Edit> edits, Map<String, String> force)
             throws IOException {
-        Map<String, String> query =
-                Map.of("namespaceId", namespace.id(), "force", String.valueOf(isForced));
-        return data(sendEdits("POST", query, Optional.of(note), edits));
+        return data(
+                sendEdits(
+                        "POST",
+                        joined(force, Map.of("namespaceId", namespace.id())),
+                        Optional.of(note),
+                        edits));
     }
 
     /** Publishes edits as one request; empty if they change nothing. */
     public Optional<JsonObject> publish(
-            Namespace namespace, String note, List<Edit> edits, boolean isForced)
+            Namespace namespace, String note, List<Edit> edits, Map<String, String> force)
             throws IOException {
         Map<String, String> query =
-                Map.of(
-                        "namespaceId",
-                        namespace.id(),
-                        "force",
-                        String.valueOf(isForced),
-                        "publish",
-                        "true");
+                joined(force, Map.of("namespaceId", namespace.id(), "publish", "true"));
         return sendEdits("POST", query, Optional.of(note), edits).object("data");
     }
 
     /** Adds edits to a request, or replaces some. */
-    public JsonObject revise(long id, Optional<String> note, List<Edit> edits, boolean isForced)
+    public JsonObject revise(
+            long id, Optional<String> note, List<Edit> edits, Map<String, String> force)
             throws IOException {
-        return data(
-                sendEdits(
-                        "PUT",
-                        Map.of("id", String.valueOf(id), "force", String.valueOf(isForced)),
-                        note,
-                        edits));
+        return data(sendEdits("PUT", joined(force, Map.of("id", String.valueOf(id))), note, edits));
+    }
+
+    private static Map<String, String> joined(
+            Map<String, String> first, Map<String, String> second) {
+        Map<String, String> all = new TreeMap<>(first);
+        all.putAll(second);
+        return all;
     }
 
     /** Sends a zip, and returns the data of the answer. */
@@ -247,7 +265,10 @@ public record OpsClient(NodeClient node, String selection) {
         if (response.body().contains(ChangePlanner.PARSES_OR_FORCE)) {
             throw new IOException(
                     String.valueOf(node.refused(response).getMessage())
-                            .replace("or force)", "or --force)"));
+                            .replace(
+                                    "or force)",
+                                    "or --force=GROUP/DATA_ID for this configuration, or --force"
+                                            + " for all)"));
         }
         return envelope(response);
     }

@@ -43,4 +43,14 @@ public final class Words {
                 ? word
                 : "'" + word.replace("'", "'\\''") + "'";
     }
+
+    /** Returns the words of the command {@code config gray} for a configuration. */
+    public static String grayCommand(ConfigKey key) {
+        return "config gray "
+                + quoted(key.dataId())
+                + " --group "
+                + quoted(key.group())
+                + " --namespace "
+                + quoted(key.namespace().id());
+    }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** What would make a namespace equal to a folder, and what stands in the way. */
 public final class SyncPlan {
@@ -24,7 +25,7 @@ public final class SyncPlan {
     private final List<Difference> differences = new ArrayList<>();
     private final List<ConfigKey> withoutFile = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
-    private final List<String> unparsed = new ArrayList<>();
+    private final SortedMap<ConfigKey, String> unparsed = new TreeMap<>();
     private final List<String> warnings = new ArrayList<>();
     private final List<String> adapted = new ArrayList<>();
 
@@ -98,7 +99,7 @@ public final class SyncPlan {
     }
 
     /** Returns where new contents do not parse, each as {@code FILE:LINE:COLUMN: reason}. */
-    public List<String> unparsed() {
+    public SortedMap<ConfigKey, String> unparsed() {
         return unparsed;
     }
 
@@ -189,7 +190,8 @@ public final class SyncPlan {
                             + " delete the file, and add --prune)");
         }
         String type = now.map(ConfigContent::type).orElseGet(() -> folder.index().typeOfNew(key));
-        check(key, file, ConfigContent.of(after, type, "")).ifPresent(unparsed::add);
+        check(key, file, ConfigContent.of(after, type, ""))
+                .ifPresent(problem -> unparsed.put(key, problem));
         Edit edit =
                 Edit.put(key, after)
                         .with("type", now.isEmpty() ? Optional.of(type) : Optional.empty())

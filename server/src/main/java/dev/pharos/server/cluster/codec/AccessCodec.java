@@ -109,6 +109,11 @@ final class AccessCodec implements SubjectCodec<AccessCommand, AccessView> {
         };
     }
 
+    /** Returns whether a part of a snapshot with this kind is a user or a permission. */
+    static boolean isUserOrPermission(int kind) {
+        return kind == USER || kind == PERMISSION;
+    }
+
     @Override
     public boolean hasKind(int kind) {
         return kind >= COUNTERS && kind <= AUDIT;

@@ -44,6 +44,7 @@ final class ConfigCommandCodec {
     private static final int CHANGE_SET = 12;
     private static final int CANCEL_PUBLICATION = 13;
     private static final int REPLACE_CONTENTS = 14;
+    private static final int PUBLISH_EXPECTING_METADATA = 15;
 
     private static final int OF_GROUP = 1;
     private static final int OF_NAMESPACE = 2;
@@ -54,14 +55,21 @@ final class ConfigCommandCodec {
     private ConfigCommandCodec() {}
 
     static boolean knows(int type) {
-        return type >= PUBLISH && type <= REPLACE_CONTENTS;
+        return type >= PUBLISH && type <= PUBLISH_EXPECTING_METADATA;
     }
 
     static void write(ByteWriter out, ConfigCommand command) {
         switch (command) {
             case Publish publish -> {
                 boolean always = publish.expected().filter(Expected::always).isPresent();
-                out.int8(always ? PUBLISH_ALWAYS_EXPECTING : PUBLISH);
+                Optional<String> digest = publish.expected().flatMap(Expected::metadataDigest);
+                if (digest.isPresent()) {
+                    out.int8(PUBLISH_EXPECTING_METADATA);
+                    out.flag(always);
+                    out.text(digest.get());
+                } else {
+                    out.int8(always ? PUBLISH_ALWAYS_EXPECTING : PUBLISH);
+                }
                 write(out, publish);
             }
             case Remove(ConfigKey key, Author author, _) -> {
@@ -127,8 +135,9 @@ final class ConfigCommandCodec {
 
     static ConfigCommand read(int type, ByteReader in) {
         return switch (type) {
-            case PUBLISH -> publish(in, false);
-            case PUBLISH_ALWAYS_EXPECTING -> publish(in, true);
+            case PUBLISH -> publish(in, false, Optional.empty());
+            case PUBLISH_ALWAYS_EXPECTING -> publish(in, true, Optional.empty());
+            case PUBLISH_EXPECTING_METADATA -> publish(in, in.flag(), Optional.of(in.text()));
             case REMOVE -> new Remove(ConfigFields.key(in), author(in), in.int64());
             case REMOVE_GRAY ->
                     new RemoveGray(ConfigFields.key(in), in.text(), author(in), in.int64());
@@ -156,13 +165,13 @@ final class ConfigCommandCodec {
         author(out, publish.author());
     }
 
-    private static Publish publish(ByteReader in, boolean always) {
+    private static Publish publish(ByteReader in, boolean always, Optional<String> metadataDigest) {
         return new Publish(
                 ConfigFields.key(in),
                 content(in),
                 metadata(in),
                 in.optional(ConfigCommandCodec::rule),
-                in.optional(ByteReader::text).map(md5 -> new Expected(md5, always)),
+                in.optional(ByteReader::text).map(md5 -> new Expected(md5, always, metadataDigest)),
                 author(in),
                 in.int64());
     }

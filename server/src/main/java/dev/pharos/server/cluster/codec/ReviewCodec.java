@@ -47,10 +47,12 @@ final class ReviewCodec implements SubjectCodec<ReviewCommand, ReviewView> {
     private static final int CREATE_AND_PUBLISH = 85;
     private static final int RECORD_RELEASE = 86;
     private static final int REPLACE_CONTENTS = 108;
+    private static final int SET_SYNTAX_CHECK = 109;
 
     private static final int COUNTERS = 15;
     private static final int REQUEST = 16;
     private static final int PROTECTION = 17;
+    private static final int SYNTAX_CHECK = 26;
 
     @Override
     public Subject<ReviewCommand, ReviewView> subject() {
@@ -59,7 +61,9 @@ final class ReviewCodec implements SubjectCodec<ReviewCommand, ReviewView> {
 
     @Override
     public boolean hasType(int type) {
-        return (type >= CREATE && type <= RECORD_RELEASE) || type == REPLACE_CONTENTS;
+        return (type >= CREATE && type <= RECORD_RELEASE)
+                || type == REPLACE_CONTENTS
+                || type == SET_SYNTAX_CHECK;
     }
 
     @Override
@@ -116,6 +120,11 @@ final class ReviewCodec implements SubjectCodec<ReviewCommand, ReviewView> {
                 out.int8(PROTECT);
                 protection(out, protection);
             }
+            case ReviewCommand.SetSyntaxCheck(Namespace namespace, boolean isOn, _) -> {
+                out.int8(SET_SYNTAX_CHECK);
+                out.text(namespace.id());
+                out.flag(isOn);
+            }
             case Unprotect(Namespace namespace, _) -> {
                 out.int8(UNPROTECT);
                 out.text(namespace.id());
@@ -151,6 +160,8 @@ final class ReviewCodec implements SubjectCodec<ReviewCommand, ReviewView> {
                     new ReviewCommand.ReplaceContents(
                             ConfigCommandCodec.replacements(in), stamp(in));
             case PROTECT -> new Protect(protection(in), stamp(in));
+            case SET_SYNTAX_CHECK ->
+                    new ReviewCommand.SetSyntaxCheck(namespace(in), in.flag(), stamp(in));
             case UNPROTECT -> new Unprotect(namespace(in), stamp(in));
             default -> throw in.broken("a command of the unknown type " + type);
         };
@@ -158,7 +169,7 @@ final class ReviewCodec implements SubjectCodec<ReviewCommand, ReviewView> {
 
     @Override
     public boolean hasKind(int kind) {
-        return kind >= COUNTERS && kind <= PROTECTION;
+        return (kind >= COUNTERS && kind <= PROTECTION) || kind == SYNTAX_CHECK;
     }
 
     @Override
@@ -168,6 +179,9 @@ final class ReviewCodec implements SubjectCodec<ReviewCommand, ReviewView> {
         view.protections()
                 .values()
                 .forEach(one -> parts.add(PROTECTION, ReviewCodec::protection, one));
+        view.syntaxChecked()
+                .values()
+                .forEach(one -> parts.add(SYNTAX_CHECK, ByteWriter::text, one.id()));
     }
 
     @Override
@@ -178,6 +192,7 @@ final class ReviewCodec implements SubjectCodec<ReviewCommand, ReviewView> {
                             new ReviewView.Counters(in.int64(), in.int64()),
                             in.optional(ReviewCodec::publication));
             case REQUEST -> view.with(request(in));
+            case SYNTAX_CHECK -> view.withSyntaxCheck(namespace(in), true);
             case PROTECTION -> view.with(protection(in));
             default -> throw in.broken("a part of the unknown kind " + kind);
         };

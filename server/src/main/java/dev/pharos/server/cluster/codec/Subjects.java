@@ -51,6 +51,11 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
         return codecs.stream().anyMatch(codec -> codec.hasKind(kind) && codec.isSecret());
     }
 
+    /** Returns whether a part of a snapshot is a user with its roles, or a permission. */
+    public static boolean isUserOrPermission(ByteBuffer part) {
+        return AccessCodec.isUserOrPermission(Byte.toUnsignedInt(part.get(part.position())));
+    }
+
     SubjectCodec<?, ?> of(Command<?> command) {
         return find(one -> one.subject().commands().isInstance(command))
                 .orElseThrow(() -> new IllegalArgumentException("no codec: " + command.getClass()));

@@ -3,6 +3,8 @@ package dev.pharos.server.cluster.raft;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.naming.NamingState;
+import dev.pharos.core.review.ReviewState;
+import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.cluster.codec.StateSnapshotCodec;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.storage.HistoryFiles;
@@ -105,6 +107,13 @@ public record NodeSnapshotSource(Snapshottable state, HistoryFiles history, Subj
         List<HistoryRow> rows = new ArrayList<>();
         each(folder, part -> rows.addAll(part.configs().history()));
         return HistoryFiles.unreadable(folder, rows);
+    }
+
+    /** Returns the safeguards of the namespaces in a snapshot. */
+    public static List<Safeguard> safeguards(Path folder) throws IOException {
+        List<Safeguard> found = new ArrayList<>();
+        each(folder, part -> found.addAll(part.of(ReviewState.SUBJECT).safeguards()));
+        return found;
     }
 
     private static void each(Path folder, Consumer<StateSnapshot> part) throws IOException {

@@ -190,7 +190,7 @@ public final class AccountSync {
      */
     private void reportAdmin() {
         AccessView view = view();
-        if (view.isClaimed() || view.awaitsFirstAdmin()) {
+        if (hasAdmin(view.users().values()) || view.awaitsFirstAdmin()) {
             findings.withdraw(FindingKind.NO_ADMINISTRATOR, "accounts");
             return;
         }

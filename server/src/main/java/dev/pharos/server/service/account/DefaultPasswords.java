@@ -25,7 +25,7 @@ import java.util.Set;
  * <p>Thread: one at a time; blocks.
  */
 final class DefaultPasswords {
-    private static final String WELL_KNOWN = "nacos";
+    static final String WELL_KNOWN = "nacos";
 
     private final LoginService logins;
     private final Findings findings;

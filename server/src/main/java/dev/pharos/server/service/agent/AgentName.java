@@ -6,6 +6,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.server.service.versioned.VersionEndpoints;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -19,7 +20,6 @@ import java.util.regex.Pattern;
 public record AgentName(Namespace namespace, String name) {
     static final String INDEXES = "agent";
     private static final String CARDS = "agent-version";
-    private static final String ENDPOINTS = "agent-endpoints";
 
     /** Marks an encoded name. */
     private static final String PREFIX = "____:";
@@ -55,7 +55,7 @@ public record AgentName(Namespace namespace, String name) {
     ServiceName service(String version) {
         requireFit(version);
         String id = encoded(c -> Character.isLetter(c) && AllowedCharacters.NARROW.allows(c));
-        return new ServiceName(namespace, ENDPOINTS, id + "::" + version);
+        return new ServiceName(namespace, VersionEndpoints.AGENT_GROUP, id + "::" + version);
     }
 
     /** Returns whether a version can be published and have endpoints. Nacos stores others too. */

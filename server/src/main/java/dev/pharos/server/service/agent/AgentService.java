@@ -7,7 +7,7 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.service.agent.AgentCard.Registration;
-import dev.pharos.server.service.config.EditWriter.Edit;
+import dev.pharos.server.service.config.ConfigEdit;
 import dev.pharos.server.service.versioned.VersionEndpoints;
 import dev.pharos.server.service.versioned.VersionEndpoints.Connection;
 import dev.pharos.server.service.versioned.VersionStore;
@@ -144,7 +144,7 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
                 });
     }
 
-    private List<Edit> publication(
+    private List<ConfigEdit> publication(
             Caller caller, Document index, AgentCard card, boolean isLatest) {
         AgentName name = new AgentName(index.key().namespace(), card.name());
         name.requireFit(card.version());
@@ -177,7 +177,7 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
                                 .orElse(List.of()));
     }
 
-    private List<Edit> removal(
+    private List<ConfigEdit> removal(
             Caller caller, Document index, Agent agent, Optional<String> version) {
         AgentName name = new AgentName(index.key().namespace(), agent.name());
         List<String> numbers = new ArrayList<>(agent.versions().numbers());
@@ -185,7 +185,7 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
         if (numbers.isEmpty() && version.isPresent()) {
             return List.of();
         }
-        List<Edit> edits = new ArrayList<>();
+        List<ConfigEdit> edits = new ArrayList<>();
         Optional<Versions<Agent.Version>> left = agent.versions().without(numbers);
         if (left.isPresent()) {
             AgentCard latest = card(caller, name, left.get().latest()).orElse(agent.summary());
@@ -219,7 +219,7 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
 
     /** {@code plan} gets the current index. */
     private CompletionStage<Void> change(
-            Caller caller, AgentName name, Function<Document, List<Edit>> plan) {
+            Caller caller, AgentName name, Function<Document, List<ConfigEdit>> plan) {
         return store.catchUp()
                 .thenCompose(
                         _ ->
@@ -228,7 +228,7 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
                                         () -> plan.apply(store.read(caller, name.index()))));
     }
 
-    private Edit put(Document index, Agent agent) {
+    private ConfigEdit put(Document index, Agent agent) {
         return index.put(format.text(agent), agent.name(), INDEX_TAGS);
     }
 

@@ -1,31 +1,28 @@
 package dev.pharos.server.service.config;
 
+import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigContent;
-import dev.pharos.core.config.ConfigMetadata;
-import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.core.model.Namespace;
 import dev.pharos.core.review.ConfigChange;
 import dev.pharos.core.review.ConfigChange.Version;
 import dev.pharos.server.spi.Caller;
-import dev.pharos.server.spi.EncodedValue;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Turns edits into changes: what each configuration is now, and what it will be.
  *
  * <p>Fails: throws {@code FaultException}. Thread: any; parses all contents.
  */
-public record ChangePlanner(ConfigService configs, ConfigValidator validator) {
+public record ChangePlanner(ConfigService configs, EditRules rules) {
 
     public static final int CHANGES_MAX = 5_000;
 
@@ -36,12 +33,14 @@ public record ChangePlanner(ConfigService configs, ConfigValidator validator) {
     private static final long BYTES_MAX = 12 << 20;
 
     /**
-     * Edits that are planned together.
+     * Edits that are planned together. A {@link ConfigEdit.Keep} takes its configuration out of the
+     * request.
      *
-     * @param bases md5 that the caller has seen of a configuration; empty if it did not exist
-     * @param isForced whether contents are accepted that do not parse
+     * @param forced selects the configurations whose contents are accepted although they do not
+     *     parse
+     * @param acceptsBlank whether a text may be blank, as in an import
      */
-    public record Edits(List<ConfigEdit> all, Map<ConfigKey, String> bases, boolean isForced) {}
+    public record Edits(List<ConfigEdit> all, Predicate<ConfigKey> forced, boolean acceptsBlank) {}
 
     /**
      * Returns the changes in the order of their keys, without those that would change nothing.
@@ -54,20 +53,20 @@ public record ChangePlanner(ConfigService configs, ConfigValidator validator) {
         Set<ConfigKey> seen = new HashSet<>();
         for (ConfigEdit edit : edits.all()) {
             ConfigKey key = edit.key();
-            refuse(validator.key(key));
+            refuse(rules.check(edit, edits.acceptsBlank()).map(fault -> naming(key, fault)));
             if (!seen.add(key)) {
                 throw new FaultException(
                         new Fault.Invalid("changes", key + " twice", "each configuration once"));
             }
             Optional<Version> now = current(caller, key);
-            requireMd5(key, now, Optional.ofNullable(edits.bases().get(key)));
+            requireMd5(key, now, edit.expected().map(ConfigCommand.Expected::md5));
             Optional<Version> proposed =
                     Optional.ofNullable(changes.remove(key))
                             .flatMap(change -> rebased(change, now));
             Optional<Version> after = after(caller, edit, now, proposed);
             if (!after.equals(now)) {
                 ConfigChange change = new ConfigChange(key, now, after, problem(key, now, after));
-                check(change, edits.isForced());
+                check(change, edits.forced().test(key));
                 changes.put(key, change);
             }
         }
@@ -122,77 +121,53 @@ public record ChangePlanner(ConfigService configs, ConfigValidator validator) {
 
     private Optional<Version> after(
             Caller caller, ConfigEdit edit, Optional<Version> now, Optional<Version> proposed) {
+        Optional<Version> base = proposed.or(() -> now);
         return switch (edit) {
-            case ConfigEdit.Put put -> Optional.of(edited(caller, put, proposed.or(() -> now)));
-            case ConfigEdit.Copy(ConfigKey key, Namespace from, Optional<String> md5) -> {
-                ConfigKey source = new ConfigKey(from, key.group(), key.dataId());
-                Optional<Version> found = current(caller, source);
-                if (found.isEmpty()) {
+            case ConfigEdit.Patch patch when patch.text().isEmpty() && base.isEmpty() ->
                     throw new FaultException(
-                            new Fault.NotFound("configuration", source.toString()));
-                }
-                requireMd5(source, found, md5);
-                yield found;
-            }
-            case ConfigEdit.Import(PublishRequest publish) ->
-                    Optional.of(
-                            new Version(
-                                    ConfigContent.of(
-                                            publish.text(), publish.type(), publish.encryptedKey()),
-                                    publish.metadata()
-                                            .mergedOver(
-                                                    now.map(Version::metadata)
-                                                            .orElse(ConfigMetadata.NONE))));
+                            new Fault.Invalid(
+                                    "content of " + patch.key(), "", "something to publish"));
+            case ConfigEdit.Patch patch -> Optional.of(rules.apply(patch, base).over(base));
+            case ConfigEdit.Copy copy -> Optional.of(source(caller, copy));
             case ConfigEdit.Remove _ -> Optional.empty();
             case ConfigEdit.Keep _ -> now;
+            case ConfigEdit.Replace _, ConfigEdit.StopGray _ ->
+                    throw new IllegalArgumentException(
+                            "a request cannot have the edit " + edit.getClass());
         };
     }
 
-    private Version edited(Caller caller, ConfigEdit.Put put, Optional<Version> base) {
-        ConfigKey key = put.key();
-        Optional<ConfigContent> content = base.map(Version::content);
-        String text = put.parts().text().or(() -> content.map(ConfigContent::text)).orElse("");
-        Optional<ConfigContent> same = content.filter(one -> one.text().equals(text));
-        if (text.isBlank() && same.isEmpty()) {
-            throw new FaultException(
-                    new Fault.Invalid("content of " + key, "", "something to publish"));
-        }
-        String type =
-                put.parts()
-                        .type()
-                        .map(ChangePlanner::type)
-                        .or(() -> content.map(ConfigContent::type))
-                        .or(() -> ConfigTypes.ofName(key.dataId()))
-                        .orElse("");
-        String encryptedKey =
-                put.encryptedKey()
-                        .or(() -> same.map(ConfigContent::encryptedKey))
-                        .orElseGet(
-                                () ->
-                                        ConfigVersionService.dataKey(
-                                                text,
-                                                Optional.empty(),
-                                                configs.find(caller, key)
-                                                        .map(EncodedValue::value)));
-        return new Version(
-                ConfigContent.of(text, type, encryptedKey),
-                ConfigVersionService.edited(
-                        base.map(Version::metadata).orElse(ConfigMetadata.NONE), put.parts()));
-    }
-
-    private static String type(String word) {
-        return ConfigTypes.ofWord(word)
-                .orElseThrow(
+    private Version source(Caller caller, ConfigEdit.Copy copy) {
+        ConfigKey key = copy.key();
+        ConfigKey from = new ConfigKey(copy.from(), key.group(), key.dataId());
+        Optional<Version> found = current(caller, from);
+        Version version =
+                found.orElseThrow(
                         () ->
                                 new FaultException(
-                                        new Fault.Invalid(
-                                                "type",
-                                                word,
-                                                "one of "
-                                                        + String.join(", ", ConfigContent.TYPES))));
+                                        new Fault.NotFound("configuration", from.toString())));
+        requireMd5(from, found, copy.md5());
+        ConfigEdit replacement =
+                new ConfigEdit.Replace(
+                        key, version.content(), version.metadata(), Optional.empty());
+        refuse(rules.check(replacement, true).map(fault -> naming(key, fault)));
+        return version;
     }
 
-    private void check(ConfigChange change, boolean isForced) {
+    /**
+     * Adds the name of the configuration to a fault about its content or size, because a request
+     * has many configurations.
+     */
+    private static Fault naming(ConfigKey key, Fault fault) {
+        if (fault instanceof Fault.Invalid invalid && invalid.field().equals("content")) {
+            return new Fault.Invalid("content of " + key, "", invalid.expected());
+        }
+        return fault instanceof Fault.TooLarge large
+                ? new Fault.TooLarge(key + ": " + large.field(), large.size(), large.limit())
+                : fault;
+    }
+
+    private static void check(ConfigChange change, boolean isForced) {
         change.before()
                 .ifPresent(
                         before ->
@@ -203,13 +178,7 @@ public record ChangePlanner(ConfigService configs, ConfigValidator validator) {
                                                                 change.key(),
                                                                 before.content(),
                                                                 after.content())));
-        Optional<Fault> fault = change.after().flatMap(this::check);
-        if (fault.orElse(null) instanceof Fault.TooLarge large) {
-            throw new FaultException(
-                    new Fault.TooLarge(
-                            change.key() + ": " + large.field(), large.size(), large.limit()));
-        }
-        refuse(fault);
+
         if (!isForced) {
             refuse(
                     change.problem()
@@ -231,12 +200,6 @@ public record ChangePlanner(ConfigService configs, ConfigValidator validator) {
                     new Fault.Invalid(
                             "encryptedDataKey of " + key, "another one", "a new content with it"));
         }
-    }
-
-    private Optional<Fault> check(Version version) {
-        return validator
-                .contentSize(version.content().text())
-                .or(() -> validator.metadata(McpNameTag.withoutServerName(version.metadata())));
     }
 
     private static void requireMd5(

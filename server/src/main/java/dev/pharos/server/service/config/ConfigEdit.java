@@ -1,40 +1,122 @@
 package dev.pharos.server.service.config;
 
+import dev.pharos.core.config.ConfigCommand.Expected;
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.review.ConfigChange.Version;
 import java.util.Optional;
 
-/** What a caller wants to become of one configuration. */
+/** A change that a caller wants to make to one configuration. {@link ConfigEditor} writes it. */
 public sealed interface ConfigEdit {
 
     ConfigKey key();
 
-    /**
-     * Changes the named parts, or creates the configuration.
-     *
-     * @param encryptedKey absent: that of the version with this text, if there is one
-     */
-    record Put(ConfigKey key, ConfigVersionService.Edit parts, Optional<String> encryptedKey)
-            implements ConfigEdit {}
+    /** Returns the condition of a compare-and-set; absent for an unconditional edit. */
+    Optional<Expected> expected();
 
     /**
-     * Makes it equal to the configuration of the same name in another namespace.
+     * Replaces the formal version or a gray release, as a publish of Nacos does. An absent
+     * application and absent tags keep their values; all other absent metadata is cleared.
      *
-     * @param md5 that the source must have
+     * @param type blank or unknown means text; a gray release without a type gets the type of the
+     *     formal version
+     * @param encryptedKey empty for plain text
+     * @param gray rule of the gray release; absent for the formal version
      */
-    record Copy(ConfigKey key, Namespace from, Optional<String> md5) implements ConfigEdit {}
+    record Replace(
+            ConfigKey key,
+            String text,
+            String type,
+            String encryptedKey,
+            ConfigMetadata metadata,
+            Optional<GrayRelease.Rule> gray,
+            Optional<Expected> expected)
+            implements ConfigEdit {
+        /** Creates an edit of the formal version. */
+        public Replace(
+                ConfigKey key,
+                ConfigContent content,
+                ConfigMetadata metadata,
+                Optional<Expected> expected) {
+            this(
+                    key,
+                    content.text(),
+                    content.type(),
+                    content.encryptedKey(),
+                    metadata,
+                    Optional.empty(),
+                    expected);
+        }
 
-    /** Does what a publish of an import would do. */
-    record Import(PublishRequest publish) implements ConfigEdit {
-        @Override
-        public ConfigKey key() {
-            return publish.key();
+        /** Returns an unconditional edit that publishes a plain text. */
+        public static Replace of(ConfigKey key, String text) {
+            return new Replace(
+                    key, text, "", "", ConfigMetadata.NONE, Optional.empty(), Optional.empty());
+        }
+
+        public ConfigContent content() {
+            return ConfigContent.of(text, type, encryptedKey);
+        }
+
+        /** Returns the version that this edit makes of {@code base}. */
+        Version over(Optional<Version> base) {
+            return new Version(
+                    content(),
+                    metadata.mergedOver(base.map(Version::metadata).orElse(ConfigMetadata.NONE)));
         }
     }
 
-    /** Removes it. */
-    record Remove(ConfigKey key) implements ConfigEdit {}
+    /**
+     * Changes the named parts of the formal version, or creates it. An absent part keeps its value,
+     * and an empty part is cleared.
+     *
+     * @param type if it is absent, a new configuration gets the type that its name suggests
+     * @param encryptedKey if it is absent, the text keeps the data key that it is stored with
+     */
+    record Patch(
+            ConfigKey key,
+            Optional<String> text,
+            Optional<String> type,
+            Optional<String> encryptedKey,
+            ConfigMetadata metadata,
+            Optional<Expected> expected)
+            implements ConfigEdit {}
 
-    /** Leaves it as it is, which takes it out of a request. */
-    record Keep(ConfigKey key) implements ConfigEdit {}
+    /**
+     * Removes the formal version and ends all gray releases.
+     *
+     * @param keepsGrays whether the gray releases stay, as they do after a removal in Nacos
+     */
+    record Remove(ConfigKey key, Optional<Expected> expected, boolean keepsGrays)
+            implements ConfigEdit {
+        public Remove(ConfigKey key, Optional<Expected> expected) {
+            this(key, expected, false);
+        }
+    }
+
+    /** Ends the gray release with this name. */
+    record StopGray(ConfigKey key, String name) implements ConfigEdit {
+        @Override
+        public Optional<Expected> expected() {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Makes the formal version equal to the configuration of the same name in another namespace.
+     * Only a change request can have this edit.
+     *
+     * @param md5 that the source must have
+     */
+    record Copy(ConfigKey key, Namespace from, Optional<String> md5, Optional<Expected> expected)
+            implements ConfigEdit {}
+
+    /**
+     * Leaves the formal version as it is. Its condition applies to all edits that are written with
+     * it.
+     */
+    record Keep(ConfigKey key, Optional<Expected> expected) implements ConfigEdit {}
 }

@@ -4,14 +4,13 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.pharos.core.config.ConfigCommand.Expected;
-import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
-import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.review.ConfigChange;
 import dev.pharos.server.service.config.ImportStep.Action;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StageFailures;
@@ -32,7 +31,7 @@ public final class ConfigImportService {
 
     private final ConfigService configs;
     private final NamespaceService namespaces;
-    private final ConfigValidator validator;
+    private final EditRules rules;
 
     /** Handling of configurations that exist already. */
     public enum ImportPolicy {
@@ -109,7 +108,7 @@ public final class ConfigImportService {
     public ConfigImportService(ConfigService configs, NamespaceService namespaces) {
         this.configs = configs;
         this.namespaces = namespaces;
-        this.validator = new ConfigValidator(configs.contentMaxBytes());
+        this.rules = configs.editor().rules();
     }
 
     /** Returns whether a namespace was created or is the public one. */
@@ -158,16 +157,18 @@ public final class ConfigImportService {
     private ImportStep previewPublish(Caller caller, Target target, Entry entry) {
         try {
             Optional<Configuration> replaced = configs.findReplaced(caller, key(target, entry));
-            PublishRequest request = checked(request(target, entry, replaced));
-            if (replaced.isPresent() && isKnownAsEqual(caller, request, replaced.get())) {
+            ConfigEdit.Patch edit = edit(target, entry);
+            Optional<Fault> fault = rules.check(edit, true);
+            if (fault.isPresent()) {
+                return step(entry, Action.REFUSE, fault.get().message());
+            }
+            if (replaced.isPresent() && isKnownAsEqual(caller, edit, replaced.get())) {
                 return step(entry, Action.UNCHANGED, "");
             }
             Action action = replaced.isPresent() ? Action.OVERWRITE : Action.CREATE;
-            return new ImportStep(entry.group(), entry.dataId(), action, "", Optional.of(request));
+            return new ImportStep(entry.group(), entry.dataId(), action, "", Optional.of(edit));
         } catch (FaultException e) {
-            if (e.fault() instanceof Fault.Invalid
-                    || e.fault() instanceof Fault.TooLarge
-                    || e.fault() instanceof Fault.Denied) {
+            if (e.fault() instanceof Fault.Denied) {
                 return step(entry, Action.REFUSE, e.fault().message());
             }
             throw e;
@@ -175,14 +176,10 @@ public final class ConfigImportService {
     }
 
     /** Equality would let a caller that may only write confirm guesses of the content. */
-    private boolean isKnownAsEqual(Caller caller, PublishRequest request, Configuration before) {
-        return isReadable(caller, request.key())
-                && ConfigContent.of(request.text(), request.type(), request.encryptedKey())
-                        .equals(before.content())
-                && request.metadata()
-                        .mergedOver(before.metadata())
-                        .withoutEmpty()
-                        .equals(before.metadata().withoutEmpty());
+    private boolean isKnownAsEqual(Caller caller, ConfigEdit.Patch edit, Configuration before) {
+        Optional<ConfigChange.Version> base = Optional.of(ConfigChange.Version.of(before));
+        return isReadable(caller, edit.key())
+                && rules.apply(edit, base).over(base).equals(base.get());
     }
 
     private boolean isReadable(Caller caller, ConfigKey key) {
@@ -228,25 +225,6 @@ public final class ConfigImportService {
 
     private static ImportStep step(Entry entry, Action action, String reason) {
         return new ImportStep(entry.group(), entry.dataId(), action, reason, Optional.empty());
-    }
-
-    /**
-     * Checks names and sizes without a publish, for an import and its preview alike. Fails: throws
-     * {@code Invalid} or {@code TooLarge}.
-     */
-    private PublishRequest checked(PublishRequest request) {
-        Optional<Fault> fault =
-                validator
-                        .key(request.key())
-                        .or(() -> validator.contentSize(request.text()))
-                        .or(
-                                () ->
-                                        validator.metadata(
-                                                McpNameTag.withoutServerName(request.metadata())));
-        if (fault.isPresent()) {
-            throw new FaultException(fault.get());
-        }
-        return request;
     }
 
     /**
@@ -303,8 +281,11 @@ public final class ConfigImportService {
 
         private CompletableFuture<Void> publish(Entry entry) {
             try {
-                Optional<Configuration> replaced = configs.findReplaced(caller, key(target, entry));
-                return configs.publish(caller, checked(request(target, entry, replaced)))
+                return configs.editor()
+                        .write(
+                                caller,
+                                edit(target, entry),
+                                new ConfigEditor.Options(target.user(), true))
                         .toCompletableFuture();
             } catch (FaultException e) {
                 return CompletableFuture.failedFuture(e);
@@ -351,43 +332,16 @@ public final class ConfigImportService {
         }
     }
 
-    private static PublishRequest request(
-            Target target, Entry entry, Optional<Configuration> replaced) {
-        Optional<ConfigContent> before = replaced.map(Configuration::content);
-        String keptType =
-                before.map(ConfigContent::type)
-                        .or(() -> ConfigTypes.ofName(entry.dataId()))
-                        .orElse("");
-        // A key belongs to its cipher text: clients would fail to decrypt another text with it.
-        String keptKey =
-                before.filter(content -> content.text().equals(entry.text()))
-                        .map(ConfigContent::encryptedKey)
-                        .orElse("");
-        return new PublishRequest(
+    private static ConfigEdit.Patch edit(Target target, Entry entry) {
+        return new ConfigEdit.Patch(
                 key(target, entry),
-                entry.text(),
-                entry.type().isEmpty() ? keptType : entry.type(),
-                entry.encryptedKey().isEmpty() ? keptKey : entry.encryptedKey(),
-                merged(
-                        entry.metadata(),
-                        replaced.map(Configuration::metadata).orElse(ConfigMetadata.NONE)),
-                Optional.empty(),
+                Optional.of(entry.text()),
+                Optional.of(entry.type()).filter(type -> !type.isEmpty()),
+                Optional.of(entry.encryptedKey()).filter(dataKey -> !dataKey.isEmpty()),
+                entry.metadata(),
                 target.policy() == ImportPolicy.OVERWRITE
                         ? Optional.empty()
-                        : Optional.of(Expected.NOTHING),
-                target.user(),
-                true);
-    }
-
-    /** Every publish keeps application and tags, but clears the other fields that it lacks. */
-    private static ConfigMetadata merged(ConfigMetadata stated, ConfigMetadata before) {
-        return new ConfigMetadata(
-                stated.app(),
-                stated.tags(),
-                stated.desc().or(before::desc),
-                stated.use().or(before::use),
-                stated.effect().or(before::effect),
-                stated.schema().or(before::schema));
+                        : Optional.of(Expected.NOTHING));
     }
 
     private static ConfigKey key(Target target, Entry entry) {

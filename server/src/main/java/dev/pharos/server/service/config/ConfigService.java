@@ -1,13 +1,7 @@
 package dev.pharos.server.service.config;
 
-import static dev.pharos.server.service.config.McpNameTag.withoutServerName;
-
 import dev.pharos.core.access.Action;
-import dev.pharos.core.config.Author;
-import dev.pharos.core.config.ConfigCommand.Publish;
 import dev.pharos.core.config.ConfigCommand.PurgeHistory;
-import dev.pharos.core.config.ConfigCommand.Remove;
-import dev.pharos.core.config.ConfigCommand.RemoveGray;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.ConfigReader;
@@ -23,7 +17,6 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Resource;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.NamespaceReads;
-import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.EncodedValue;
@@ -42,8 +35,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Publishes, reads, removes and watches configurations for all client protocols. The only place
- * that checks names and limits and adds the time to a command.
+ * Publishes, reads, removes and watches configurations for all client protocols. All changes go
+ * through {@link ConfigEditor}.
  *
  * <p>Fails: every stage with {@code FaultException}; methods that only read throw it until this
  * node has caught up. Thread: any; never blocks, except for {@link #historyRow}.
@@ -51,22 +44,19 @@ import java.util.stream.Collectors;
 public final class ConfigService {
     private final NodeRuntime runtime;
     private final ConfigValidator validator;
+    private final ConfigEditor editor;
     private final ConfigWriter writer;
     private final ConfigStateMachine stateMachine;
     private final NamespaceReads reads = new NamespaceReads();
     private final PushDispatcher dispatcher;
     private final SearchCache searches;
 
-    public ConfigService(
-            NodeRuntime runtime,
-            ConfigValidator validator,
-            ConfigWriter writer,
-            ConfigStateMachine stateMachine,
-            PushDispatcher dispatcher) {
-        this.runtime = runtime;
-        this.validator = validator;
-        this.writer = writer;
-        this.stateMachine = stateMachine;
+    public ConfigService(ConfigEditor editor, PushDispatcher dispatcher) {
+        this.runtime = editor.runtime();
+        this.validator = editor.rules().validator();
+        this.editor = editor;
+        this.writer = editor.writer();
+        this.stateMachine = editor.rules().stateMachine();
         this.dispatcher = dispatcher;
         this.searches = new SearchCache(stateMachine);
     }
@@ -76,67 +66,13 @@ public final class ConfigService {
         return validator.contentMaxBytes();
     }
 
-    /** Publishes the formal version, or a gray release if the request has a rule for one. */
-    public CompletionStage<Void> publish(Caller caller, PublishRequest request) {
-        writer.access().requireWrite(caller, request.key());
-        ConfigKey key = request.key();
-        String text = request.text();
-        Optional<Fault> fault =
-                validator
-                        .key(key)
-                        .or(
-                                () ->
-                                        request.acceptsBlank()
-                                                ? validator.contentSize(text)
-                                                : validator.content(text))
-                        .or(() -> request.gray().flatMap(rule -> check(key, rule)))
-                        .or(() -> validator.metadata(withoutServerName(request.metadata())));
-        if (fault.isPresent()) {
-            return OutcomeStages.refused(fault.get());
-        }
-        boolean isNamed =
-                !request.user().isEmpty()
-                        && writer.access().isAdmin(caller)
-                        && !writer.guard().isProtected(key.namespace());
-        ConfigContent content = ConfigContent.of(text, type(request), request.encryptedKey());
-        CompletionStage<Void> published =
-                writer.appendDirect(
-                        caller,
-                        key,
-                        author ->
-                                new Publish(
-                                        key,
-                                        content,
-                                        request.metadata(),
-                                        request.gray(),
-                                        request.expected(),
-                                        isNamed ? new Author(request.user(), author.ip()) : author,
-                                        runtime.millis()));
-        return request.expected().isEmpty() || isReadable(caller, request.key())
-                ? published
-                : published.exceptionallyCompose(ConfigService::withoutFoundMd5);
+    public ConfigEditor editor() {
+        return editor;
     }
 
-    /** An md5 lets a caller that may only write confirm guesses of the content. */
-    private static CompletionStage<Void> withoutFoundMd5(Throwable failure) {
-        return StageFailures.fault(failure).orElse(null) instanceof Fault.Conflict conflict
-                ? OutcomeStages.refused(
-                        new Fault.Conflict(conflict.key(), conflict.expectedMd5(), "different"))
-                : CompletableFuture.failedStage(failure);
-    }
-
-    /**
-     * Returns the type of the content. A gray release without one has that of the formal version.
-     * Source: Nacos 2.5.1 (golden 41-config-v2/get-tag).
-     */
-    private String type(PublishRequest request) {
-        return request.gray().isPresent() && request.type().isEmpty()
-                ? stateMachine
-                        .find(request.key())
-                        .flatMap(view -> view.value().formal())
-                        .map(formal -> formal.content().type())
-                        .orElse("")
-                : request.type();
+    /** Writes an edit in the caller's own name. */
+    public CompletionStage<Void> write(Caller caller, ConfigEdit edit) {
+        return editor.write(caller, edit, ConfigEditor.Options.STANDARD);
     }
 
     /**
@@ -145,24 +81,17 @@ public final class ConfigService {
      */
     public CompletionStage<Void> updateMetadata(
             Caller caller, ConfigKey key, Optional<String> desc, Optional<List<String>> tags) {
-        writer.access().requireWrite(caller, key);
         Optional<String> none = Optional.empty();
         ConfigMetadata change = new ConfigMetadata(none, tags, desc, none, none, none);
-        Optional<Fault> fault =
-                validator.key(key).or(() -> validator.metadata(withoutServerName(change)));
-        return fault.isPresent()
-                ? OutcomeStages.refused(fault.get())
-                : new MetadataWriter(runtime, this, writer).update(caller, key, change);
+        return write(caller, new ConfigEdit.Patch(key, none, none, none, change, Optional.empty()));
     }
 
-    /** Removes the formal version; no effect if there is none. */
+    /**
+     * Removes the formal version and keeps the gray releases, as Nacos does. It has no effect if
+     * there is no formal version.
+     */
     public CompletionStage<Void> remove(Caller caller, ConfigKey key) {
-        writer.access().requireWrite(caller, key);
-        Optional<Fault> fault = validator.key(key);
-        return fault.isPresent()
-                ? OutcomeStages.refused(fault.get())
-                : writer.appendDirect(
-                        caller, key, author -> new Remove(key, author, runtime.millis()));
+        return write(caller, new ConfigEdit.Remove(key, Optional.empty(), true));
     }
 
     /**
@@ -187,8 +116,7 @@ public final class ConfigService {
 
     /** Removes the gray release by address. Fails: {@code NotFound}. */
     public CompletionStage<Void> removeBeta(Caller caller, ConfigKey key) {
-        writer.access().requireWrite(caller, key);
-        return removeGray(caller, key, GrayRelease.AddressRule.NAME);
+        return write(caller, new ConfigEdit.StopGray(key, GrayRelease.AddressRule.NAME));
     }
 
     /**
@@ -196,8 +124,7 @@ public final class ConfigService {
      * refuses only the removal of an absent beta version (golden 20-config-v1-basic).
      */
     public CompletionStage<Void> removeTag(Caller caller, ConfigKey key, String tag) {
-        writer.access().requireWrite(caller, key);
-        return removeGray(caller, key, grayName(key, tag))
+        return write(caller, new ConfigEdit.StopGray(key, grayName(key, tag)))
                 .exceptionallyCompose(
                         failure ->
                                 StageFailures.is(Fault.NotFound.class, failure)
@@ -417,6 +344,17 @@ public final class ConfigService {
         return reads;
     }
 
+    /** Returns the readable configurations of a namespace that have gray releases. */
+    public List<ConfigView> withGrays(Caller caller, Namespace namespace) {
+        stateMachine.requireCaughtUp();
+        return stateMachine.withGrays().stream()
+                .filter(
+                        view ->
+                                view.key().namespace().equals(namespace)
+                                        && isReadable(caller, view.key()))
+                .toList();
+    }
+
     /** Returns the formal version with an id from a search result. */
     public Optional<Configuration> findById(Caller caller, long id) {
         Optional<Configuration> found = byId(id);
@@ -541,37 +479,5 @@ public final class ConfigService {
     public CompletionStage<Void> purgeHistory(Duration kept, int keepMax) {
         long now = runtime.millis();
         return writer.append(new PurgeHistory(now - kept.toMillis(), keepMax, now));
-    }
-
-    CompletionStage<Void> removeGray(Caller caller, ConfigKey key, String name) {
-        Optional<Fault> fault = validator.key(key);
-        return fault.isPresent()
-                ? OutcomeStages.refused(fault.get())
-                : writer.appendDirect(
-                        caller, key, author -> new RemoveGray(key, name, author, runtime.millis()));
-    }
-
-    /**
-     * Checked here and not when the command is applied, because logs of earlier releases contain
-     * more gray releases than the limit that was added later.
-     */
-    private Optional<Fault> check(ConfigKey key, GrayRelease.Rule rule) {
-        return check(rule)
-                .or(
-                        () ->
-                                stateMachine
-                                        .find(key)
-                                        .flatMap(view -> validator.grayLimit(view.value(), rule)));
-    }
-
-    private Optional<Fault> check(GrayRelease.Rule rule) {
-        return switch (rule) {
-            case GrayRelease.AddressRule addressRule ->
-                    addressRule.ips().isBlank()
-                            ? Optional.of(
-                                    new Fault.Invalid("betaIps", addressRule.ips(), "addresses"))
-                            : Optional.empty();
-            case GrayRelease.TagRule tagRule -> validator.tag(tagRule.tag());
-        };
     }
 }

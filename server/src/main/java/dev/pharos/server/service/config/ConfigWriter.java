@@ -1,6 +1,5 @@
 package dev.pharos.server.service.config;
 
-import dev.pharos.core.config.Author;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigCommand.CancelPublication;
 import dev.pharos.core.config.ConfigCommand.ChangeSet;
@@ -11,7 +10,6 @@ import dev.pharos.core.config.ConfigCommand.PurgeHistory;
 import dev.pharos.core.config.ConfigCommand.Remove;
 import dev.pharos.core.config.ConfigCommand.RemoveGray;
 import dev.pharos.core.config.ConfigCommand.RemoveNamespace;
-import dev.pharos.core.config.ConfigCommand.Step;
 import dev.pharos.core.config.ConfigCommand.TrimHistory;
 import dev.pharos.core.config.ConfigCommand.UpdateNamespace;
 import dev.pharos.core.config.ConfigMetadata;
@@ -34,12 +32,10 @@ import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.EncodedValue;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.ConfigStateMachine;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 
 /**
  * Appends changes of configurations and namespaces to the replicated log, after checking that there
@@ -107,52 +103,15 @@ public final class ConfigWriter {
         return guard;
     }
 
-    /**
-     * Appends a change of one configuration that no request has asked for. Fails: {@code Denied},
-     * thrown, in a protected namespace.
-     *
-     * @param step creates the command for its author
-     */
-    CompletionStage<Void> appendDirect(Caller caller, ConfigKey key, Function<Author, Step> step) {
-        return appendDirect(caller, List.of(key), step);
-    }
-
-    /** As above, for a command that changes several configurations of one namespace. */
-    CompletionStage<Void> appendDirect(
-            Caller caller,
-            List<ConfigKey> keys,
-            Function<Author, ? extends ConfigCommand> command) {
-        admitAll(caller, keys);
-        return guard.ready()
-                .thenCompose(
-                        _ -> {
-                            Caller admitted = admitAll(caller, keys);
-                            return append(
-                                    admitted,
-                                    command.apply(new Author(admitted.user(), admitted.ip())));
-                        });
-    }
-
-    private Caller admitAll(Caller caller, List<ConfigKey> keys) {
-        Caller admitted = caller;
-        for (ConfigKey key : keys) {
-            admitted = admit(caller, key);
-        }
-        return admitted;
-    }
-
-    private Caller admit(Caller caller, ConfigKey key) {
-        try {
-            return guard.admit(caller, key);
-        } catch (FaultException refused) {
-            var _ =
-                    commands.decisions()
-                            .logRefusal(
-                                    caller,
-                                    () -> "change config=" + key,
-                                    CompletableFuture.failedStage(refused));
-            throw refused;
-        }
+    /** Logs that a safeguard has refused a change, and returns the refusal. */
+    FaultException logRefused(Caller caller, ConfigKey key, FaultException refused) {
+        var _ =
+                commands.decisions()
+                        .logRefusal(
+                                caller,
+                                () -> "change config=" + key,
+                                CompletableFuture.failedStage(refused));
+        return refused;
     }
 
     /** As {@link #append(ConfigCommand)}, with the right, log line and audit of the command. */

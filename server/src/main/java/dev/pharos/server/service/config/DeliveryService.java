@@ -33,11 +33,16 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
      * State of the listeners of some configurations. A client counts once.
      *
      * @param onGray those that are not lagging, and have a gray release
+     * @param heldByGray those of them whose gray release differs from the formal version
      * @param lagging one configuration of each client that lacks a content
      * @param silentNodes nodes whose listeners are unknown
      */
     public record Delivery(
-            int listeners, int onGray, List<Listener> lagging, List<NodeAddress> silentNodes) {}
+            int listeners,
+            int onGray,
+            int heldByGray,
+            List<Listener> lagging,
+            List<NodeAddress> silentNodes) {}
 
     public CompletionStage<Delivery> of(Caller caller, List<ConfigKey> keys) {
         keys.forEach(key -> configs.find(caller, key));
@@ -50,6 +55,7 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
         Map<ConfigKey, Optional<ConfigView>> views = new HashMap<>();
         Set<String> all = new HashSet<>();
         Set<String> onGray = new HashSet<>();
+        Set<String> heldByGray = new HashSet<>();
         Map<String, Listener> lagging = new LinkedHashMap<>();
         for (int node = 0; node < found.byNode().size(); node++) {
             Map<Origin, Integer> elsewhere = arrivals(found, node);
@@ -72,12 +78,22 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
                     lagging.putIfAbsent(id, one);
                 } else if (due.flatMap(ConfigView.SelectedVersion::gray).isPresent()) {
                     onGray.add(id);
+                    if (view.flatMap(ConfigView::formal)
+                            .filter(formal -> formal.content().md5().equals(one.md5()))
+                            .isEmpty()) {
+                        heldByGray.add(id);
+                    }
                 }
             }
         }
         onGray.removeAll(lagging.keySet());
+        heldByGray.removeAll(lagging.keySet());
         return new Delivery(
-                all.size(), onGray.size(), List.copyOf(lagging.values()), found.silent());
+                all.size(),
+                onGray.size(),
+                heldByGray.size(),
+                List.copyOf(lagging.values()),
+                found.silent());
     }
 
     /** Counts the listeners at all nodes but one that those nodes have not missed before. */

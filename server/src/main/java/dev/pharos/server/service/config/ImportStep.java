@@ -6,14 +6,10 @@ import java.util.Optional;
  * What an import would do with one entry.
  *
  * @param reason why it would not be stored; empty if it would
- * @param request present for {@code CREATE} and {@code OVERWRITE}
+ * @param edit present for {@code CREATE} and {@code OVERWRITE}
  */
 public record ImportStep(
-        String group,
-        String dataId,
-        Action action,
-        String reason,
-        Optional<PublishRequest> request) {
+        String group, String dataId, Action action, String reason, Optional<ConfigEdit> edit) {
     /** Handling of an entry. */
     public enum Action {
         CREATE,

@@ -14,12 +14,19 @@ public interface WriteGuard {
 
     boolean isProtected(Namespace namespace);
 
+    /** Returns whether direct writes in a namespace must have contents that parse. */
+    default boolean checksSyntax(Namespace namespace) {
+        return false;
+    }
+
     /** Returns the caller, with the user that admits it. Fails: {@code Denied}, thrown. */
     default Caller admit(Caller caller, ConfigKey key) {
         return caller;
     }
 
-    /** Completes once this node knows the protected namespaces. Fails: as the log's barrier. */
+    /**
+     * Completes once this node knows the safeguards of all namespaces. Fails: as the log's barrier.
+     */
     default CompletionStage<Void> ready() {
         return CompletableFuture.completedStage(null);
     }

@@ -89,7 +89,8 @@ public record EncryptingLog(
                                                                     publish.key(),
                                                                     publish.gray(),
                                                                     one.md5()),
-                                                            one.always())));
+                                                            one.always(),
+                                                            one.metadataDigest())));
             case ChangeSet set -> {
                 SortedMap<ConfigKey, String> expected = new TreeMap<>(set.expected());
                 expected.replaceAll((key, md5) -> storedMd5(key, Optional.empty(), md5));
@@ -123,22 +124,31 @@ public record EncryptingLog(
                     new Fault.Invalid(
                             "content of " + key,
                             "a text that a node has encrypted",
-                            "its clear text"));
+                            "its clear text; the encrypted form is only accepted under its original"
+                                    + " namespace, group and data ID, by a node that has its key"));
         }
         return KeyFile.isSecretInClear(key, content)
                 ? keys.encrypt(keyFor(key), key, content)
                 : content;
     }
 
-    /** Keeps a configuration encrypted in a database whose cluster has lost its log. */
+    /**
+     * Returns the id of the key for new contents. If the cluster has lost its log, its database may
+     * still have encrypted contents. New contents then get the same key, so that the encryption
+     * does not end unnoticed.
+     */
     private String keyFor(ConfigKey key) {
         EncryptionView view = encryption.view();
-        return view.phase() != EncryptionView.Phase.UNUSED
-                ? view.key()
-                : stored(key)
-                        .flatMap(content -> ContentKey.idOf(content.text()).stream())
-                        .findFirst()
-                        .orElse("");
+        if (view.phase() != EncryptionView.Phase.UNUSED) {
+            return view.key();
+        }
+        return Stream.concat(
+                        stored(key),
+                        configs.storedCiphers().values().stream()
+                                .flatMap(other -> other.contents().stream()))
+                .flatMap(content -> ContentKey.idOf(content.text()).stream())
+                .findFirst()
+                .orElse("");
     }
 
     private String storedMd5(ConfigKey key, Optional<GrayRelease.Rule> gray, String md5) {

@@ -2,6 +2,7 @@ package dev.pharos.server.service.mcp;
 
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.server.service.versioned.VersionEndpoints;
 import java.util.Optional;
 
 /**
@@ -27,13 +28,13 @@ public record McpSpecification(
      * @param transport {@code http} or {@code https}; empty if it is not named
      */
     public record Endpoints(ServiceName service, String transport) {
-        private static final String GROUP = "mcp-endpoints";
 
         /** Returns the service that is made for a version that names no other. */
         public static Endpoints own(
                 Namespace namespace, String name, String version, String transport) {
             return new Endpoints(
-                    new ServiceName(namespace, GROUP, name + "::" + version), transport);
+                    new ServiceName(namespace, VersionEndpoints.MCP_GROUP, name + "::" + version),
+                    transport);
         }
     }
 

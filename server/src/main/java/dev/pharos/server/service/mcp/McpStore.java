@@ -2,7 +2,7 @@ package dev.pharos.server.service.mcp;
 
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
-import dev.pharos.server.service.config.EditWriter.Edit;
+import dev.pharos.server.service.config.ConfigEdit;
 import dev.pharos.server.service.config.McpNameTag;
 import dev.pharos.server.service.versioned.VersionStore;
 import dev.pharos.server.service.versioned.VersionStore.Document;
@@ -93,7 +93,7 @@ final class McpStore {
     }
 
     /** Leaves out a tag that the tables cannot hold, with which Nacos has no server either. */
-    Edit putList(Document list, McpServer server) {
+    ConfigEdit putList(Document list, McpServer server) {
         String nameTag = McpNameTag.PREFIX + server.name();
         return list.put(
                 format.text(server),
@@ -101,17 +101,18 @@ final class McpStore {
                 McpNameTag.matches(nameTag) ? List.of(MCP_TAG, nameTag) : List.of(MCP_TAG));
     }
 
-    Edit putDescription(Document before, VersionKey key, McpSpecification description) {
+    ConfigEdit.Replace putDescription(
+            Document before, VersionKey key, McpSpecification description) {
         return putPart(before, description.name(), format.text(key.id(), description));
     }
 
     /** {@code name} is that of the server. */
-    Edit putPart(Document before, String name, String text) {
+    ConfigEdit.Replace putPart(Document before, String name, String text) {
         return before.put(text, name, List.of(MCP_TAG));
     }
 
     /** Returns the removals of tools, resources and description of a version. */
-    List<Edit> removals(Caller caller, VersionKey key) {
+    List<ConfigEdit> removals(Caller caller, VersionKey key) {
         Document description = store.read(caller, key.description());
         Optional<McpSpecification> removed = specification(description);
         ConfigKey tools =

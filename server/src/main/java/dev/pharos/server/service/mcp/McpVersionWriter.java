@@ -9,7 +9,7 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.OutcomeStages;
-import dev.pharos.server.service.config.EditWriter.Edit;
+import dev.pharos.server.service.config.ConfigEdit;
 import dev.pharos.server.service.mcp.McpSpecification.Endpoints;
 import dev.pharos.server.service.mcp.McpStore.VersionKey;
 import dev.pharos.server.service.versioned.VersionEndpoints;
@@ -86,8 +86,8 @@ final class McpVersionWriter {
         if (!change.isListed() && before.config().filter(this::isRecent).isPresent()) {
             return OutcomeStages.refused(busy(change));
         }
-        Edit description = store.putDescription(before, change.key(), complete);
-        String md5 = description.content().orElseThrow().md5();
+        ConfigEdit.Replace description = store.putDescription(before, change.key(), complete);
+        String md5 = description.content().md5();
         return versions.writeSingly(change.caller(), List.of(description))
                 .exceptionallyCompose(
                         failure ->
@@ -171,7 +171,7 @@ final class McpVersionWriter {
         }
     }
 
-    private List<Edit> enlist(Change change, McpSpecification complete, String md5) {
+    private List<ConfigEdit> enlist(Change change, McpSpecification complete, String md5) {
         Document list = versions.read(change.caller(), change.key().list());
         Optional<McpServer> known = store.server(list);
         requireOwn(change, md5);
@@ -228,10 +228,10 @@ final class McpVersionWriter {
                 .thenCompose(_ -> removeServices(caller, services));
     }
 
-    private List<Edit> removals(Caller caller, List<VersionKey> keys) {
+    private List<ConfigEdit> removals(Caller caller, List<VersionKey> keys) {
         Document list = versions.read(caller, keys.getFirst().list());
         List<String> numbers = keys.stream().map(VersionKey::number).toList();
-        List<Edit> edits = new ArrayList<>();
+        List<ConfigEdit> edits = new ArrayList<>();
         edits.add(
                 store.server(list)
                         .flatMap(server -> server.without(numbers))

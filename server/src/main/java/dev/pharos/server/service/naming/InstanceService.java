@@ -76,7 +76,7 @@ public final class InstanceService {
 
     /** Registers an instance. An ephemeral one needs heartbeats from now on. */
     public CompletionStage<Void> register(Caller caller, ServiceName service, Instance instance) {
-        writer.access().requireWrite(caller, service);
+        writer.requireWrite(caller, service);
         if (!instance.ephemeral()) {
             return persist(caller, service, instance);
         }
@@ -91,7 +91,7 @@ public final class InstanceService {
      */
     public CompletionStage<Void> registerPersistent(
             Caller caller, ServiceName service, Instance instance) {
-        writer.access().requireWrite(caller, service);
+        writer.requireWrite(caller, service);
         boolean isAllowed =
                 stateMachine
                         .find(service)
@@ -114,7 +114,7 @@ public final class InstanceService {
      */
     public CompletionStage<Void> register(
             Caller caller, ServiceName service, ClientId connection, List<Instance> instances) {
-        writer.access().requireWrite(caller, service);
+        writer.requireWrite(caller, service);
         return register(caller, service, new RegistrationRequest(connection, instances, false));
     }
 
@@ -133,7 +133,7 @@ public final class InstanceService {
      */
     public CompletionStage<Void> update(
             Caller caller, ServiceName service, Instance instance, boolean setsEnabled) {
-        writer.access().requireWrite(caller, service);
+        writer.requireWrite(caller, service);
         if (caller.isSdk()) {
             return override(caller, service, instance, setsEnabled);
         }
@@ -166,7 +166,7 @@ public final class InstanceService {
      */
     public CompletionStage<Void> override(
             Caller caller, ServiceName service, Instance instance, boolean setsEnabled) {
-        writer.access().requireWrite(caller, service);
+        writer.requireWrite(caller, service);
         return stateMachine.findConclusively(service).isEmpty()
                 ? OutcomeStages.refused(new Fault.NotFound(Topic.SERVICE, service.grouped()))
                 : overrideAddress(caller, service, instance, setsEnabled);
@@ -212,7 +212,7 @@ public final class InstanceService {
 
     /** Changes the given parts of an instance's override, and keeps the others. */
     public CompletionStage<Void> adjust(Caller caller, AdjustOverride adjustOverride) {
-        writer.access().requireWrite(caller, adjustOverride.service());
+        writer.requireWrite(caller, adjustOverride.service());
         Instance.Address target = adjustOverride.target();
         Optional<Instance> known =
                 stateMachine
@@ -238,7 +238,7 @@ public final class InstanceService {
      */
     public CompletionStage<Void> deregister(
             Caller caller, ServiceName service, String ip, int port, boolean isEphemeral) {
-        writer.access().requireWrite(caller, service);
+        writer.requireWrite(caller, service);
         if (!isEphemeral) {
             return writer.append(caller, new Unpersist(service, ip, port));
         }
@@ -285,7 +285,10 @@ public final class InstanceService {
             ServiceName service,
             ClientId connection,
             List<Instance.Address> addresses) {
-        writer.access().requireWrite(caller, service);
+        writer.access()
+                .requireWrite(
+                        caller, service); // no guard: closing the connection has the same effect
+
         return writer.append(
                 caller, new Deregister(service, connection, addresses, runtime.steadyMillis()));
     }
@@ -375,7 +378,7 @@ public final class InstanceService {
      */
     public CompletionStage<HeartbeatRequest.Response> heartbeat(
             Caller caller, ServiceName service, HeartbeatRequest heartbeat) {
-        writer.access().requireWrite(caller, service);
+        writer.requireWrite(caller, service);
         Optional<Instance> known =
                 stateMachine.find(service).flatMap(view -> findRenewed(view, heartbeat));
         // A client that lives sends another heartbeat, or registers when it hears that it is

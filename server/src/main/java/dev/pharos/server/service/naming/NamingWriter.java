@@ -2,6 +2,7 @@ package dev.pharos.server.service.naming;
 
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.EphemeralCommand.Disconnect;
@@ -22,6 +23,7 @@ import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.PendingRequests;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -47,6 +49,7 @@ public final class NamingWriter {
     private final ReplacedMemory replaced;
     private final ClientMemoryShares shares;
     private final PendingRequests requests;
+    private volatile BiConsumer<Caller, ServiceName> guard = (_, _) -> {};
     private final DecisionLog decisions = new DecisionLog("naming");
 
     /**
@@ -106,6 +109,20 @@ public final class NamingWriter {
     /** Returns the rights of callers, for the use cases that write here. */
     AccessControl access() {
         return commands.access();
+    }
+
+    /**
+     * Sets a check for changes of services, which applies in addition to the rights. It refuses by
+     * throwing {@code FaultException}.
+     */
+    public void setGuard(BiConsumer<Caller, ServiceName> check) {
+        guard = check;
+    }
+
+    /** Requires that the caller may change a service. Fails: throws {@code Denied}. */
+    void requireWrite(Caller caller, ServiceName service) {
+        access().requireWrite(caller, service);
+        guard.accept(caller, service);
     }
 
     /** As {@link #append(EphemeralCommand)}, and logs the caller with the outcome. */

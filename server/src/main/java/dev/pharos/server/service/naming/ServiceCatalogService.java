@@ -59,7 +59,7 @@ public final class ServiceCatalogService {
 
     public CompletionStage<Void> create(
             Caller caller, ServiceName service, ServiceDefinition definition) {
-        writer.access().requireWrite(caller, service);
+        writer.requireWrite(caller, service);
         if (stateMachine.find(service).isPresent()) {
             return OutcomeStages.refused(
                     new Fault.FailedPrecondition(
@@ -73,12 +73,12 @@ public final class ServiceCatalogService {
 
     public CompletionStage<Void> update(
             Caller caller, ServiceName service, ServiceDefinition definition) {
-        writer.access().requireWrite(caller, service);
+        writer.requireWrite(caller, service);
         return appendIfExists(caller, service, new UpdateService(service, definition));
     }
 
     public CompletionStage<Void> remove(Caller caller, ServiceName service) {
-        writer.access().requireWrite(caller, service);
+        writer.requireWrite(caller, service);
         boolean used =
                 stateMachine
                         .find(service)
@@ -100,7 +100,7 @@ public final class ServiceCatalogService {
      */
     public CompletionStage<Void> updateCluster(
             Caller caller, ServiceName service, InstanceCluster cluster) {
-        writer.access().requireWrite(caller, service);
+        writer.requireWrite(caller, service);
         Optional<Fault> fault = validator.cluster(cluster.name());
         if (fault.isPresent()) {
             return OutcomeStages.refused(fault.get());
@@ -150,7 +150,7 @@ public final class ServiceCatalogService {
             ServiceName service,
             List<Instance.Address> targets,
             NavigableMap<String, String> metadata) {
-        writer.access().requireWrite(caller, service);
+        writer.requireWrite(caller, service);
         Optional<Fault> fault =
                 stateMachine
                         .find(service)
@@ -162,7 +162,7 @@ public final class ServiceCatalogService {
 
     public CompletionStage<Void> dropMetadata(
             Caller caller, ServiceName service, List<Instance.Address> targets, List<String> keys) {
-        writer.access().requireWrite(caller, service);
+        writer.requireWrite(caller, service);
         return appendIfExists(caller, service, new DropMetadata(service, targets, keys));
     }
 
@@ -176,7 +176,7 @@ public final class ServiceCatalogService {
      */
     public CompletionStage<Void> markHealth(
             Caller caller, ServiceName service, Instance.Address target, boolean isHealthy) {
-        writer.access().requireWrite(caller, service);
+        writer.requireWrite(caller, service);
         Optional<ServiceView> view =
                 stateMachine.findConclusively(service).map(EncodedValue::value);
         if (hasHealthCheck(view, target.cluster())) {
@@ -211,7 +211,7 @@ public final class ServiceCatalogService {
     /** Removes the override of an address, so that what its client has registered applies again. */
     public CompletionStage<Void> resetOverride(
             Caller caller, ServiceName service, Instance.Address target) {
-        writer.access().requireWrite(caller, service);
+        writer.requireWrite(caller, service);
         return appendIfExists(
                 caller,
                 service,

@@ -13,9 +13,9 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.service.config.ChangeWriter;
+import dev.pharos.server.service.config.ConfigEdit;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.ConfigTypes;
-import dev.pharos.server.service.config.PublishRequest;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.EncodedValue;
 import java.util.List;
@@ -52,17 +52,16 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
                         ? Optional.empty()
                         : Optional.of(gray(view(caller, key), rule.name()).content());
         await(
-                configs.publish(
+                configs.write(
                         caller,
-                        new PublishRequest(
+                        new ConfigEdit.Replace(
                                 key,
                                 text.or(() -> kept.map(ConfigContent::text)).orElseThrow(),
                                 kept.map(ConfigContent::type).orElse(""),
                                 kept.map(ConfigContent::encryptedKey).orElse(""),
                                 ConfigMetadata.NONE,
                                 Optional.of(rule),
-                                kept.map(content -> new Expected(content.md5(), true)),
-                                "")));
+                                kept.map(content -> new Expected(content.md5(), true)))));
     }
 
     /**
@@ -95,25 +94,27 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
                                     + " it if that is meant"));
         }
         ConfigContent content = gray.content();
-        await(
-                configs.publish(
-                        caller,
-                        new PublishRequest(
-                                key,
-                                content.text(),
-                                formal.map(one -> one.content().type())
-                                        .or(() -> ConfigTypes.ofName(key.dataId()))
-                                        .orElse(content.type()),
-                                content.encryptedKey(),
-                                formal.map(Configuration::metadata).orElse(ConfigMetadata.NONE),
-                                Optional.empty(),
-                                Optional.of(
-                                        new Expected(
-                                                formal.map(one -> one.content().md5())
-                                                        .orElse(ConfigContent.NO_MD5),
-                                                true)),
-                                "")));
-        writer.stopGray(guard.identify(caller), key, name);
+        String type =
+                formal.map(one -> one.content().type())
+                        .or(() -> ConfigTypes.ofName(key.dataId()))
+                        .orElse(content.type());
+        ConfigMetadata metadata = formal.map(Configuration::metadata).orElse(ConfigMetadata.NONE);
+        Expected unchanged =
+                formal.map(
+                                one ->
+                                        new Expected(one.content().md5(), true)
+                                                .andMetadata(type, metadata))
+                        .orElse(Expected.NOTHING);
+        ConfigEdit publish =
+                new ConfigEdit.Replace(
+                        key,
+                        content.text(),
+                        type,
+                        content.encryptedKey(),
+                        metadata,
+                        Optional.empty(),
+                        Optional.of(unchanged));
+        await(configs.editor().write(caller, List.of(publish, new ConfigEdit.StopGray(key, name))));
     }
 
     /**
@@ -121,6 +122,7 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
      * protected.
      */
     public void stop(Caller caller, ConfigKey key, String name) {
+        await(guard.ready());
         Caller known = guard.requireLogin(caller, key.namespace());
         guard.log().access().requireWrite(known, key);
         if (!guard.log().access().isAdmin(known)

@@ -4,27 +4,66 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.service.config.WriteGuard;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.state.SubjectMachine;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Keeps direct writes out of protected namespaces.
+ * Applies the safeguards of namespaces to direct writes, including the safeguards that only the
+ * database still has.
  *
  * @param userOfToken fails with {@code FaultException} for a token that is not valid
  * @param takesWrites whether the replicated log has a leader and takes writes
  */
 public record NamespaceGuard(
-        ReviewLog log, UnaryOperator<String> userOfToken, BooleanSupplier takesWrites)
+        ReviewLog log,
+        SafeguardCopy copy,
+        UnaryOperator<String> userOfToken,
+        BooleanSupplier takesWrites)
         implements WriteGuard {
 
     @Override
     public boolean isProtected(Namespace namespace) {
-        return log.stateMachine().view().isProtected(namespace);
+        return log.stateMachine().view().isProtected(namespace)
+                || isLost(Safeguard.Kind.PROTECTION, namespace);
+    }
+
+    @Override
+    public boolean checksSyntax(Namespace namespace) {
+        return log.stateMachine().view().checksSyntax(namespace)
+                || isLost(Safeguard.Kind.SYNTAX_CHECK, namespace);
+    }
+
+    boolean isLost(Safeguard.Kind kind, Namespace namespace) {
+        return copy.lost().contains(new Safeguard(kind, namespace));
+    }
+
+    /**
+     * Refuses a change of the endpoints of an MCP server or an agent in a protected namespace,
+     * unless the caller is exempt. Fails: throws {@code Denied}.
+     */
+    public void admitEndpoints(Caller caller, ServiceName service) {
+        log.stateMachine().requireCaughtUp();
+        if (!isProtected(service.namespace())) {
+            return;
+        }
+        Caller known = identify(caller);
+        if (!isExempt(known, service.namespace())) {
+            throw new FaultException(
+                    new Fault.Denied(
+                            "change",
+                            "the endpoints "
+                                    + service
+                                    + ": the namespace is protected. Log in as a user of an exempt"
+                                    + " role"));
+        }
+        log.access().requireWrite(known, service);
     }
 
     @Override
@@ -57,8 +96,16 @@ public record NamespaceGuard(
     public CompletionStage<Void> ready() {
         SubjectMachine<?, ?> marks = log.stateMachine();
         return marks.isStale() || (marks.isBehind() && takesWrites.getAsBoolean())
-                ? log.commands().log().barrier()
-                : CompletableFuture.completedStage(null);
+                ? log.commands().log().barrier().thenCompose(_ -> copy.ready())
+                : copy.ready();
+    }
+
+    /**
+     * Waits until this node has all requests and safeguards that were acknowledged before. Blocks.
+     */
+    void catchUp() {
+        log.catchUp();
+        StageFailures.await(copy.ready());
     }
 
     /** Returns whether the caller may publish in a namespace without an approval. */

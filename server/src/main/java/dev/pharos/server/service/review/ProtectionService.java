@@ -5,14 +5,17 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.review.Protection;
 import dev.pharos.core.review.ReviewCommand;
+import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.service.config.NamespaceService;
 import dev.pharos.server.spi.Caller;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Marks namespaces as protected.
+ * Sets and ends the safeguards of namespaces: their protection and their syntax check.
  *
  * <p>Fails: throws {@code FaultException}. Thread: any; changes block.
  *
@@ -26,7 +29,65 @@ public record ProtectionService(
 
     /** Returns the protections of all namespaces, which every user may know. */
     public List<Protection> all() {
-        return log.view().protections().values();
+        Stream<Protection> lost =
+                lost(Safeguard.Kind.PROTECTION)
+                        .filter(namespace -> !log.view().isProtected(namespace))
+                        .map(
+                                namespace ->
+                                        new Protection(
+                                                namespace,
+                                                Protection.COLORS.getFirst(),
+                                                List.of()));
+        return Stream.concat(log.view().protections().values().stream(), lost)
+                .sorted(Comparator.comparing(Protection::namespace))
+                .toList();
+    }
+
+    /** Returns the namespaces that check the syntax of direct writes, which every user may know. */
+    public List<Namespace> syntaxChecked() {
+        return Stream.concat(
+                        log.view().syntaxChecked().values().stream(),
+                        lost(Safeguard.Kind.SYNTAX_CHECK))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private Stream<Namespace> lost(Safeguard.Kind kind) {
+        return guard.copy().lost().stream()
+                .filter(one -> one.kind() == kind)
+                .map(Safeguard::namespace);
+    }
+
+    /** Turns the syntax check of a namespace on or off. */
+    public void checkSyntax(Caller given, Namespace namespace, boolean isOn) {
+        Caller caller = administrator(given, namespace);
+        if (!guard.checksSyntax(namespace)) {
+            namespaces.requireKnown(namespace);
+        }
+        ReviewCommand command =
+                new ReviewCommand.SetSyntaxCheck(namespace, isOn, log.stamp(caller));
+        if (isOn) {
+            append(caller, command);
+        } else {
+            end(caller, new Safeguard(Safeguard.Kind.SYNTAX_CHECK, namespace), command);
+        }
+    }
+
+    private void append(Caller caller, ReviewCommand command) {
+        log.append(caller, command);
+        guard.copy().updateOrPostpone();
+    }
+
+    /**
+     * Ends a safeguard. The log cannot end a lost safeguard, so that is removed from the database
+     * first.
+     */
+    private void end(Caller caller, Safeguard safeguard, ReviewCommand command) {
+        if (guard.isLost(safeguard.kind(), safeguard.namespace())) {
+            guard.copy().remove(safeguard);
+        }
+        append(caller, command);
     }
 
     public boolean isExempt(Caller caller, Namespace namespace) {
@@ -46,7 +107,7 @@ public record ProtectionService(
             Optional<List<String>> exemptRoles) {
         Caller caller = administrator(given, namespace);
         Optional<Protection> before = log.view().protections().get(namespace);
-        if (before.isEmpty()) {
+        if (!guard.isProtected(namespace)) {
             namespaces.requireKnown(namespace);
         }
         Protection protection =
@@ -62,24 +123,27 @@ public record ProtectionService(
                                 .sorted()
                                 .toList());
         check(protection);
-        log.append(caller, new ReviewCommand.Protect(protection, log.stamp(caller)));
+        append(caller, new ReviewCommand.Protect(protection, log.stamp(caller)));
         return notices(protection);
     }
 
     /** Ends the protection of a namespace. Fails: {@code NotFound} if it has none. */
     public void unprotect(Caller given, Namespace namespace) {
         Caller caller = administrator(given, namespace);
-        if (!log.view().isProtected(namespace)) {
+        if (!guard.isProtected(namespace)) {
             throw new FaultException(
                     new Fault.NotFound("protection of the namespace", namespace.id()));
         }
-        log.append(caller, new ReviewCommand.Unprotect(namespace, log.stamp(caller)));
+        end(
+                caller,
+                new Safeguard(Safeguard.Kind.PROTECTION, namespace),
+                new ReviewCommand.Unprotect(namespace, log.stamp(caller)));
     }
 
     /** A protection holds against callers without a login also where their API needs none. */
     private Caller administrator(Caller caller, Namespace namespace) {
         log.access().requireAdmin(caller, "namespaces");
-        log.catchUp();
+        guard.catchUp();
         Caller known = guard.requireLogin(caller, namespace);
         log.access().requireAdmin(known, "namespaces");
         return known;
@@ -108,10 +172,10 @@ public record ProtectionService(
     private List<String> notices(Protection protection) {
         List<String> notices = new ArrayList<>();
         notices.add(
-                "Direct writes are refused on every API, also those without a login."
-                        + " Programs that publish here (pipelines, Dubbo, Sentinel) have to"
-                        + " log in as a user of an exempt role, with the permission to"
-                        + " write here.");
+                "Direct writes are refused on every API, also those without a login. Programs that"
+                    + " publish here (pipelines, Dubbo, Sentinel), and MCP servers and agents that"
+                    + " register their endpoints, have to log in as a user of an exempt role, with"
+                    + " the permission to write here.");
         notices.add(
                 hasDatabase
                         ? "SQL, or a Nacos on the same tables, passes the protection by."

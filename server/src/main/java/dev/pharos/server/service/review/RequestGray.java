@@ -1,12 +1,12 @@
 package dev.pharos.server.service.review;
 
-import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.review.ChangeRequest;
 import dev.pharos.core.review.ConfigChange;
 import dev.pharos.core.review.ReviewCommand;
 import dev.pharos.server.service.config.ChangeWriter;
+import dev.pharos.server.service.config.ConfigEdit;
 import dev.pharos.server.spi.Caller;
 import java.util.List;
 import java.util.Optional;
@@ -32,9 +32,25 @@ public record RequestGray(ReviewLog log, ChangeWriter writer) {
                 .findFirst();
     }
 
+    /**
+     * Returns the configurations that still have the gray release of a rejected or withdrawn
+     * request. Never blocks.
+     */
+    List<ConfigKey> ofClosedRequests() {
+        return log.stateMachine().view().requests().values().stream()
+                .filter(
+                        request ->
+                                !request.status().isPending()
+                                        && request.wasReleased(request.revision()))
+                .flatMap(request -> owned(request.map(log.decryption())).stream())
+                .filter(change -> writer.gray(change).isPresent())
+                .map(ConfigChange::key)
+                .distinct()
+                .toList();
+    }
+
     void release(Caller caller, ChangeRequest request, GrayRelease.AddressRule rule) {
-        ConfigCommand.ChangeSet release =
-                writer.planRelease(caller, request.proposal().changes(), rule);
+        List<ConfigEdit> release = writer.planRelease(request.proposal().changes(), rule);
         log.append(
                 caller,
                 new ReviewCommand.RecordRelease(
@@ -64,12 +80,12 @@ public record RequestGray(ReviewLog log, ChangeWriter writer) {
             return request.proposal().changes();
         }
         Set<ConfigKey> taken =
-                log.requests()
+                log.stateMachine().view().requests().values().stream()
                         .filter(
                                 other ->
                                         other.status().isPending()
                                                 && other.wasReleased(other.revision()))
-                        .flatMap(other -> other.proposal().changes().stream())
+                        .flatMap(other -> other.map(log.decryption()).proposal().changes().stream())
                         .filter(change -> writer.gray(change).isPresent())
                         .map(ConfigChange::key)
                         .collect(Collectors.toSet());

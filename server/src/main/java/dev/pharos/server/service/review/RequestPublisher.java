@@ -86,7 +86,7 @@ public final class RequestPublisher {
         return request.id();
     }
 
-    /** Refuses a request that would undo a later change. The store compares only the contents. */
+    /** Refuses a request that would undo a later change. */
     void requireCurrent(Caller caller, ChangeRequest request) {
         List<ConfigKey> outdated = planner.outdated(caller, request.proposal().changes());
         if (!outdated.isEmpty()) {

@@ -1,5 +1,7 @@
 package dev.pharos.server.service.review;
 
+import static dev.pharos.server.spi.StageFailures.await;
+
 import dev.pharos.core.access.Action;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
@@ -11,6 +13,7 @@ import dev.pharos.core.review.ChangeRequest;
 import dev.pharos.core.review.ChangeRequest.Proposal;
 import dev.pharos.core.review.ChangeRequest.Status;
 import dev.pharos.core.review.ConfigChange;
+import dev.pharos.core.review.RequestEvent;
 import dev.pharos.core.review.ReviewCommand;
 import dev.pharos.core.review.ReviewCommand.Approve;
 import dev.pharos.core.review.ReviewCommand.BeginPublication;
@@ -20,6 +23,7 @@ import dev.pharos.core.review.ReviewCommand.CreateAndPublish;
 import dev.pharos.core.review.ReviewCommand.Reject;
 import dev.pharos.core.review.ReviewCommand.Revise;
 import dev.pharos.core.review.ReviewCommand.Withdraw;
+import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.service.config.ChangePlanner;
 import dev.pharos.server.service.config.ChangeWriter;
 import dev.pharos.server.spi.Caller;
@@ -130,7 +134,7 @@ public record RequestService(
             Start start) {
         requireShort("note", note);
         edits.all().forEach(edit -> log.access().requireWrite(caller, edit.key()));
-        log.catchUp();
+        guard.catchUp();
         Caller known = guard.requireLogin(caller, namespace);
         if (start == Start.PUBLISH && !edits.all().isEmpty()) {
             guard.admit(known, edits.all().getFirst().key());
@@ -181,19 +185,7 @@ public record RequestService(
         Caller known = opened.caller();
         after.keys().forEach(key -> log.access().requireWrite(known, key));
         Revise revise = new Revise(id, opened.request().revision(), after, log.stamp(known));
-        if (!fits(Operation.REVISE, known, opened.request())
-                || gray.rule(opened.request()).isEmpty()) {
-            return close(opened, revise);
-        }
-        gray.stop(known, opened.request()); // afterwards it no longer has those contents
-        try {
-            return close(opened, revise);
-        } catch (FaultException e) {
-            throw ReviewLog.refusal(
-                    opened.request(),
-                    "its gray release was stopped for the revision, and then: "
-                            + e.fault().message());
-        }
+        return close(opened, revise, fits(Operation.REVISE, known, opened.request()));
     }
 
     /** {@code place} names a configuration and a line; it is empty for the whole request. */
@@ -216,7 +208,10 @@ public record RequestService(
     public ChangeRequest reject(Caller caller, long id, String reason) {
         requireShort("text", reason);
         Opened opened = open(caller, id, Action.WRITE);
-        return close(opened, new Reject(id, reason, log.stamp(opened.caller())));
+        return close(
+                opened,
+                new Reject(id, reason, log.stamp(opened.caller())),
+                opened.request().status().isPending());
     }
 
     public ChangeRequest withdraw(Caller caller, long id) {
@@ -228,24 +223,61 @@ public record RequestService(
                             "withdraw",
                             "change request " + id + ": only its author or an administrator can"));
         }
-        return close(opened, new Withdraw(id, log.stamp(known)));
+        return close(
+                opened,
+                new Withdraw(id, log.stamp(known)),
+                opened.request().status().isUnfinished());
     }
 
-    /** Ends the approval of a revision, and with it the gray release that it allowed. */
-    private ChangeRequest close(Opened opened, ReviewCommand command) {
+    /**
+     * Ends the approval of a revision, and the gray release that the approval allowed. The gray
+     * release is stopped first, so the request stays as it is if the store is unreachable.
+     *
+     * @param isAllowed whether the log is expected to accept the command
+     */
+    private ChangeRequest close(Opened opened, ReviewCommand command, boolean isAllowed) {
         ChangeRequest before = opened.request();
-        log.append(opened.caller(), command);
+        boolean hadGray = gray.rule(before).isPresent();
+        if (isAllowed && before.status() != Status.PUBLISHING) {
+            stopGrayOrExplain(
+                    opened,
+                    "the request is unchanged, because its gray release could not be stopped");
+        }
         try {
-            gray.stop(opened.caller(), before);
+            log.append(opened.caller(), command);
         } catch (FaultException e) {
-            throw ReviewLog.refusal(
-                    before,
+            throw hadGray
+                            && gray.rule(before).isEmpty()
+                            && !(e.fault() instanceof Fault.OutcomeUnknown)
+                    ? ReviewLog.refusal(
+                            before,
+                            "its gray release was stopped, but the request is unchanged: "
+                                    + e.fault().message())
+                    : e;
+        }
+        if (releases(log.find(before.id())) > releases(before)) {
+            stopGrayOrExplain(
+                    opened,
                     "it is "
                             + log.find(before.id()).status().words()
-                            + " now, but its gray release could not be stopped: "
-                            + e.fault().message());
+                            + " now, but a gray release that began at the same time could not be"
+                            + " stopped");
         }
         return log.find(before.id());
+    }
+
+    private static long releases(ChangeRequest request) {
+        return request.events().stream()
+                .filter(event -> event.kind() == RequestEvent.Kind.RELEASED)
+                .count();
+    }
+
+    private void stopGrayOrExplain(Opened opened, String explanation) {
+        try {
+            gray.stop(opened.caller(), opened.request());
+        } catch (FaultException e) {
+            throw ReviewLog.refusal(opened.request(), explanation + ": " + e.fault().message());
+        }
     }
 
     /** {@code revision} is the one that the caller has seen; absent: the current one. */
@@ -253,6 +285,17 @@ public record RequestService(
         Opened opened = open(caller, id, Action.WRITE);
         Caller known = opened.caller();
         ChangeRequest request = opened.request();
+        await(guard.ready());
+        if (request.status() == Status.OPEN
+                && guard.isLost(
+                        Safeguard.Kind.PROTECTION,
+                        request.namespace())) { // the log would not refuse it
+            throw ReviewLog.refusal(
+                    request,
+                    "the namespace "
+                            + request.namespace().id()
+                            + " is protected, so a second user has to approve it first");
+        }
         return log.find(
                 publisher.publish(
                         known,
@@ -281,6 +324,7 @@ public record RequestService(
                         request, "request " + other.id() + " waits to roll it back");
             }
         }
+        await(guard.ready());
         writer.catchUp();
         List<ConfigChange> changes =
                 request.proposal().changes().stream().map(ConfigChange::reversed).toList();
@@ -304,6 +348,7 @@ public record RequestService(
         requireShort("addresses", rule.ips());
         Opened opened = open(caller, id, Action.WRITE);
         ChangeRequest request = opened.request();
+        await(guard.ready());
         if (!fits(Operation.PUBLISH, opened.caller(), request)) {
             throw ReviewLog.refusal(
                     request,

@@ -22,6 +22,9 @@ import java.util.concurrent.CompletionStage;
  * <p>Fails: every stage with {@code FaultException}. Thread: any; never blocks.
  */
 public final class VersionEndpoints {
+    public static final String MCP_GROUP = "mcp-endpoints";
+    public static final String AGENT_GROUP = "agent-endpoints";
+
     /** The addresses may only be reachable for clients, and are then listed all the same. */
     private static final InstanceCluster UNCHECKED =
             new InstanceCluster(
@@ -40,6 +43,13 @@ public final class VersionEndpoints {
     public VersionEndpoints(InstanceService instances, ServiceCatalogService catalog) {
         this.instances = instances;
         this.catalog = catalog;
+    }
+
+    /**
+     * Returns whether the instances of a service are the endpoints of an MCP server or an agent.
+     */
+    public static boolean areIn(ServiceName service) {
+        return service.group().equals(MCP_GROUP) || service.group().equals(AGENT_GROUP);
     }
 
     /** Returns the instances that clients can use. */

@@ -1,5 +1,6 @@
 package dev.pharos.server.service.versioned;
 
+import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.Configuration;
@@ -7,10 +8,9 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.Page;
+import dev.pharos.server.service.config.ConfigEdit;
 import dev.pharos.server.service.config.ConfigSearch;
 import dev.pharos.server.service.config.ConfigService;
-import dev.pharos.server.service.config.EditWriter;
-import dev.pharos.server.service.config.EditWriter.Edit;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
@@ -26,12 +26,12 @@ import java.util.function.Supplier;
  * Configurations of things that have versions, as Nacos 3 keeps them: an index that lists the
  * versions, and JSON documents for each of them.
  *
- * <p>Edits are not always written together (see {@link EditWriter}). So a version is written before
- * its entry in the index, and removed after it.
+ * <p>Edits are not always written together (see {@link ConfigEditor}). So a version is written
+ * before its entry in the index, and removed after it.
  *
  * <p>Fails: as {@link ConfigService}, which also checks the rights. Thread: any; never blocks.
  */
-public record VersionStore(NodeRuntime runtime, ConfigService configs, EditWriter writer) {
+public record VersionStore(NodeRuntime runtime, ConfigService configs) {
     /** Length of the column for an application. */
     private static final int COLUMN_MAX = 128;
 
@@ -53,22 +53,26 @@ public record VersionStore(NodeRuntime runtime, ConfigService configs, EditWrite
         }
 
         /** {@code owner} becomes the application, unless the tables cannot hold that name. */
-        public Edit put(String json, String owner, List<String> tags) {
-            return new Edit(
+        public ConfigEdit.Replace put(String json, String owner, List<String> tags) {
+            return new ConfigEdit.Replace(
                     key,
-                    md5(),
-                    Optional.of(ConfigContent.of(json, "json", "")),
+                    ConfigContent.of(json, "json", ""),
                     new ConfigMetadata(
                             Optional.of(owner).filter(app -> app.length() <= COLUMN_MAX),
                             Optional.of(tags),
                             Optional.empty(),
                             Optional.empty(),
                             Optional.empty(),
-                            Optional.empty()));
+                            Optional.empty()),
+                    unchanged());
         }
 
-        public Edit remove() {
-            return new Edit(key, md5(), Optional.empty(), ConfigMetadata.NONE);
+        public ConfigEdit remove() {
+            return new ConfigEdit.Remove(key, unchanged());
+        }
+
+        private Optional<ConfigCommand.Expected> unchanged() {
+            return Optional.of(new ConfigCommand.Expected(md5(), true));
         }
     }
 
@@ -93,18 +97,31 @@ public record VersionStore(NodeRuntime runtime, ConfigService configs, EditWrite
         return configs.catchUp();
     }
 
-    /** Makes one attempt, as {@link EditWriter#writeSingly}. */
-    public CompletionStage<Void> writeSingly(Caller caller, List<Edit> edits) {
-        return writer.writeSingly(caller, edits);
+    /**
+     * Writes edits one by one, with commands that every release can read. It makes one attempt, and
+     * a removal has no condition.
+     */
+    public CompletionStage<Void> writeSingly(Caller caller, List<ConfigEdit> edits) {
+        CompletionStage<Void> done = CompletableFuture.completedStage(null);
+        for (ConfigEdit edit : edits) {
+            ConfigEdit single =
+                    edit instanceof ConfigEdit.Remove
+                            ? new ConfigEdit.Remove(edit.key(), Optional.empty())
+                            : edit;
+            done = done.thenCompose(_ -> configs.write(caller, single));
+        }
+        return done;
     }
 
     /** Writes the edits of a plan, which is made anew if another write comes between. */
-    public CompletionStage<Void> change(Caller caller, Supplier<List<Edit>> plan) {
+    public CompletionStage<Void> change(Caller caller, Supplier<List<ConfigEdit>> plan) {
         return change(caller, plan, ATTEMPTS_MAX);
     }
 
-    private CompletionStage<Void> change(Caller caller, Supplier<List<Edit>> plan, int attempts) {
-        return writer.write(caller, plan.get())
+    private CompletionStage<Void> change(
+            Caller caller, Supplier<List<ConfigEdit>> plan, int attempts) {
+        return configs.editor()
+                .write(caller, plan.get())
                 .exceptionallyCompose(
                         failure ->
                                 attempts > 1 && StageFailures.is(Fault.Conflict.class, failure)

@@ -5,6 +5,7 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.DatabaseControl;
+import dev.pharos.server.spi.SafeguardStore;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -50,6 +51,11 @@ public final class DatabaseRecovery implements DatabaseControl {
     @Override
     public Optional<Fault> refusal() {
         return log.refusal();
+    }
+
+    @Override
+    public SafeguardStore safeguards() {
+        return log.safeguards();
     }
 
     @Override

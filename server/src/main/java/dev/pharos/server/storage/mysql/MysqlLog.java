@@ -17,6 +17,7 @@ import dev.pharos.server.spi.FindingWatch;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NacosAccounts;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.SafeguardStore;
 import dev.pharos.server.spi.StageFailures;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -221,6 +222,10 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
     /** Returns the accounts in the tables of a Nacos. */
     public NacosAccounts accounts(CommonAccounts common) {
         return new AccountTables(writable, common, guard::isHolding);
+    }
+
+    SafeguardStore safeguards() {
+        return new SafeguardTable(writable, this::refusal);
     }
 
     /** Returns the contents in the tables, for their conversion. */

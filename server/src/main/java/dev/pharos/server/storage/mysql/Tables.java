@@ -239,7 +239,7 @@ final class Tables {
      */
     Optional<Fault> admit(Transaction to, ChangeSet set) throws SQLException {
         List<ConfigView> views =
-                set.expected().keySet().stream()
+                set.keys().stream()
                         .map(key -> new ConfigView(key, to.formal(key), List.of(), 0))
                         .toList();
         boolean isOfRequest = set.publication() != 0;

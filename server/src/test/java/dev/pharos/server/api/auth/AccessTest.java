@@ -78,6 +78,8 @@ final class AccessTest {
     private static final List<String> OPS_FOR_EVERY_USER =
             List.of(
                     "GET /namespace/protection",
+                    "GET /namespace/syntax-check",
+                    "GET /config/gray/list",
                     "POST /config/import/preview",
                     "GET /request/list",
                     "POST /request",

@@ -25,9 +25,11 @@ import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.ManualRuntime;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.config.ConfigEdit;
+import dev.pharos.server.service.config.ConfigEditor;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.ConfigWriter;
-import dev.pharos.server.service.config.PublishRequest;
+import dev.pharos.server.service.config.EditRules;
 import dev.pharos.server.service.config.WriteGuard;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.settings.SettingKeys;
@@ -35,9 +37,13 @@ import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.CommandLog;
 import dev.pharos.server.spi.CommitHandler;
+import dev.pharos.server.spi.MemberLevels;
 import dev.pharos.server.spi.PushChannel;
 import dev.pharos.server.spi.StateMemoryLimits;
 import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.LevelGate;
+import dev.pharos.server.state.NamingStateMachine;
+import dev.pharos.server.state.StateMachines;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -75,17 +81,27 @@ final class LongPollsTest {
                     new InMemoryCommandLog(runtime, new OfConfig(stateMachine)), () -> caughtUp);
     private final ConfigService configs =
             new ConfigService(
-                    runtime,
-                    new ConfigValidator(1_000),
-                    new ConfigWriter(
+                    new ConfigEditor(
                             runtime,
-                            log,
-                            stateMachine,
-                            new ConfigWriter.Limits("", 1 << 20, 1 << 20, 1 << 20),
-                            new MemoryMonitor(new FindingRegistry(), () -> StateMemoryLimits.NONE),
-                            new AccessControl(() -> AccessView.EMPTY),
-                            WriteGuard.NONE),
-                    stateMachine,
+                            new ConfigWriter(
+                                    runtime,
+                                    log,
+                                    stateMachine,
+                                    new ConfigWriter.Limits("", 1 << 20, 1 << 20, 1 << 20),
+                                    new MemoryMonitor(
+                                            new FindingRegistry(), () -> StateMemoryLimits.NONE),
+                                    new AccessControl(() -> AccessView.EMPTY),
+                                    WriteGuard.NONE),
+                            new EditRules(new ConfigValidator(1_000), stateMachine),
+                            new LevelGate(
+                                    MemberLevels.ALONE,
+                                    new StateMachines(
+                                            new NamingStateMachine(
+                                                    runtime,
+                                                    ComponentSettings.standard().state(),
+                                                    dispatcher),
+                                            stateMachine,
+                                            List.of()))),
                     dispatcher);
     private Optional<Fault> unreadyReason = Optional.empty();
     private final LongPolls polls = new LongPolls(runtime, configs, () -> unreadyReason);
@@ -95,7 +111,7 @@ final class LongPollsTest {
         unreadyReason = Optional.of(new Fault.Unavailable("drained", "use another node"));
         assertThat(listen("30000")).isCompletedExceptionally();
         assertThat(watchers()).isEmpty();
-        configs.publish(CALLER, PublishRequest.of(KEY, "a"));
+        configs.write(CALLER, ConfigEdit.Replace.of(KEY, "a"));
         assertThat(body(listen("30000"))).contains("app.yaml");
     }
 
@@ -103,7 +119,7 @@ final class LongPollsTest {
     void answersAtOnceOnAChange() {
         CompletableFuture<HttpResponse> response = listen("30000");
         assertThat(response).isNotDone();
-        configs.publish(CALLER, PublishRequest.of(KEY, "a"));
+        configs.write(CALLER, ConfigEdit.Replace.of(KEY, "a"));
         assertThat(body(response)).contains("app.yaml");
         assertThat(watchers()).isEmpty();
     }
@@ -132,7 +148,7 @@ final class LongPollsTest {
     void answersAClientWithoutATimeoutInBothHeaders() {
         HttpResponse same = listen(Map.of(), "").join();
         assertThat(probed(same)).containsExactly("Probe-Modify-Response=", NEW + "=");
-        configs.publish(CALLER, PublishRequest.of(KEY, "a"));
+        configs.write(CALLER, ConfigEdit.Replace.of(KEY, "a"));
         assertThat(probed(listen(Map.of(), "").join()))
                 .containsExactly("Probe-Modify-Response=app.yaml:g;", NEW + "=app.yaml%02g%01");
     }
@@ -146,33 +162,33 @@ final class LongPollsTest {
 
     @Test
     void waitsToCatchUpWhenTheClientsContentIsUnknown() {
-        configs.publish(CALLER, PublishRequest.of(KEY, "old"));
+        configs.write(CALLER, ConfigEdit.Replace.of(KEY, "old"));
         caughtUp = new CompletableFuture<>();
         CompletableFuture<HttpResponse> response = listen("30000", NEWER_MD5);
         assertThat(response).isNotDone();
 
-        configs.publish(CALLER, PublishRequest.of(KEY, "between"));
+        configs.write(CALLER, ConfigEdit.Replace.of(KEY, "between"));
         assertThat(response).isNotDone();
-        configs.publish(CALLER, PublishRequest.of(KEY, NEWER));
+        configs.write(CALLER, ConfigEdit.Replace.of(KEY, NEWER));
         caughtUp.complete(null);
         assertThat(response).isNotDone();
         assertThat(watchers()).hasSize(1);
 
-        configs.publish(CALLER, PublishRequest.of(KEY, "newest"));
+        configs.write(CALLER, ConfigEdit.Replace.of(KEY, "newest"));
         assertThat(body(response)).contains("app.yaml");
     }
 
     @Test
     void answersAtOnceWhenTheClientsContentIsOutdated() {
-        configs.publish(CALLER, PublishRequest.of(KEY, NEWER));
-        configs.publish(CALLER, PublishRequest.of(KEY, "newest"));
+        configs.write(CALLER, ConfigEdit.Replace.of(KEY, NEWER));
+        configs.write(CALLER, ConfigEdit.Replace.of(KEY, "newest"));
         caughtUp = new CompletableFuture<>();
         assertThat(body(listen("30000", NEWER_MD5))).contains("app.yaml");
     }
 
     @Test
     void refusesWhenItCannotCatchUpUnlessTheClientHasNoContent() {
-        configs.publish(CALLER, PublishRequest.of(KEY, "old"));
+        configs.write(CALLER, ConfigEdit.Replace.of(KEY, "old"));
         caughtUp = CompletableFuture.failedFuture(new FaultException(new Fault.Busy("log", 1)));
         assertThat(listen("30000", NEWER_MD5)).isCompletedExceptionally();
         assertThat(body(listen("30000"))).contains("app.yaml");

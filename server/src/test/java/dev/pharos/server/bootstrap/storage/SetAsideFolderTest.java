@@ -7,13 +7,16 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.server.service.config.ChangePlanner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.ZipFile;
@@ -32,6 +35,45 @@ final class SetAsideFolderTest {
             assertThat(zip.getInputStream(zip.getEntry("g/a.yaml"))).hasContent("a: 1");
             assertThat(zip.getEntry(".metadata.yml")).isNotNull();
         }
+    }
+
+    @Test
+    void splitsWhatOneImportCouldNotHoldAndKeepsGrayReleasesOutOfZipFiles() throws IOException {
+        Configuration any = views("dev").getFirst().formal().orElseThrow();
+        List<ConfigView> views = new ArrayList<>();
+        for (int i = 0; i <= ChangePlanner.CHANGES_MAX; i++) {
+            ConfigKey key = new ConfigKey(any.key().namespace(), "g", "c" + i);
+            views.add(
+                    new ConfigView(
+                            key,
+                            Optional.of(
+                                    new Configuration(
+                                            key,
+                                            i,
+                                            any.content(),
+                                            any.metadata(),
+                                            any.created(),
+                                            any.modified())),
+                            List.of(),
+                            1));
+        }
+        GrayRelease gray =
+                new GrayRelease(
+                        new GrayRelease.TagRule("blue"),
+                        7,
+                        any.content(),
+                        "",
+                        any.created(),
+                        any.modified());
+        views.add(new ConfigView(any.key(), Optional.empty(), List.of(gray), 1));
+
+        Path folder = new SetAsideFolder(path).add(views, NOW);
+
+        assertThat(folder.toFile().list())
+                .containsExactlyInAnyOrder("dev.zip", "dev+2.zip", "dev+3.zip", "gray");
+        assertThat(folder.resolve("gray/7.txt")).hasContent("a: 1");
+        assertThat(folder.resolve("gray/index.txt"))
+                .hasContent("7.txt: gray release of dev/g/a.yaml for the tag blue");
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,10 @@ final class CommandBatchCodecLaws {
                     Set.of(
                             1, 2, 3, 4, 5, 6, 7, 8, 10, 11, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42,
                             43, 44, 45),
-                    Set.of(65, 66, 67, 68, 69, 70, 71, 72, 73, 74));
+                    Set.of(65, 66, 67, 68, 69, 70, 71, 72, 73, 74),
+                    IntStream.concat(IntStream.rangeClosed(12, 14), IntStream.rangeClosed(75, 108))
+                            .boxed()
+                            .collect(Collectors.toSet()));
 
     private final StringPool strings = new StringPool(); // shared by all entries of a test
 
@@ -68,18 +72,30 @@ final class CommandBatchCodecLaws {
         forEachSeed(
                 random -> {
                     Command<?> command = new RandomCommands(random).any();
-                    int type = Byte.toUnsignedInt(CommandBatchCodec.encode(command)[0]);
                     int level = command.declaration().level().number();
-                    int released =
-                            IntStream.rangeClosed(1, RELEASED.size())
-                                    .filter(one -> RELEASED.get(one - 1).contains(type))
-                                    .findFirst()
-                                    .orElse(RELEASED.size() + 1);
+                    int released = releasedLevel(command);
                     assertThat(level).as("level of %s", command.getClass()).isEqualTo(released);
                     assertThat(level)
                             .as("FeatureLevel.CURRENT")
                             .isLessThanOrEqualTo(FeatureLevel.CURRENT.number());
                 });
+    }
+
+    /**
+     * Returns the level whose release can read the type of a command, and the types of its steps.
+     */
+    private static int releasedLevel(Command<?> command) {
+        int type = Byte.toUnsignedInt(CommandBatchCodec.encode(command)[0]);
+        int own =
+                IntStream.rangeClosed(1, RELEASED.size())
+                        .filter(one -> RELEASED.get(one - 1).contains(type))
+                        .findFirst()
+                        .orElse(RELEASED.size() + 1);
+        return command instanceof ConfigCommand.ChangeSet set
+                ? set.steps().stream()
+                        .mapToInt(CommandBatchCodecLaws::releasedLevel)
+                        .reduce(own, Math::max)
+                : own;
     }
 
     private static Stream<Class<?>> records(Class<?> family) {

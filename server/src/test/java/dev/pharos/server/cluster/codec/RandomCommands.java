@@ -51,7 +51,7 @@ final class RandomCommands {
     static final int CONFIG_TYPES = 12;
     static final int SERVICE_TYPES = 13;
     static final int ACCESS_TYPES = 10;
-    static final int REVIEW_TYPES = 13;
+    static final int REVIEW_TYPES = 14;
     static final int LOCK_TYPES = 6;
     static final int WEBHOOK_TYPES = 5;
 
@@ -88,7 +88,12 @@ final class RandomCommands {
                             new ConfigContent(text(), text(), text(), text()),
                             metadata(),
                             maybe(this::rule),
-                            maybe(() -> new ConfigCommand.Expected(text(), random.nextBoolean())),
+                            maybe(
+                                    () ->
+                                            new ConfigCommand.Expected(
+                                                    text(),
+                                                    random.nextBoolean(),
+                                                    maybe(this::text))),
                             author(),
                             random.nextLong());
             case 1 -> new ConfigCommand.Remove(key(), author(), random.nextLong());
@@ -264,6 +269,7 @@ final class RandomCommands {
                             random.nextBoolean());
             case 10 -> new ReviewCommand.RecordRelease(id, revision, text(), by);
             case 11 -> new ReviewCommand.ReplaceContents(replacements(), by);
+            case 12 -> new ReviewCommand.SetSyntaxCheck(namespace(), random.nextBoolean(), by);
             default -> new ReviewCommand.Unprotect(namespace(), by);
         };
     }

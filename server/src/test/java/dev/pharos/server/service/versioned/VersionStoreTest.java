@@ -30,9 +30,10 @@ import dev.pharos.server.service.agent.AgentCard;
 import dev.pharos.server.service.agent.AgentCard.Registration;
 import dev.pharos.server.service.agent.AgentName;
 import dev.pharos.server.service.agent.AgentService;
+import dev.pharos.server.service.config.ConfigEditor;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.ConfigWriter;
-import dev.pharos.server.service.config.EditWriter;
+import dev.pharos.server.service.config.EditRules;
 import dev.pharos.server.service.config.WriteGuard;
 import dev.pharos.server.service.mcp.McpService;
 import dev.pharos.server.service.memory.MemoryMonitor;
@@ -105,8 +106,10 @@ final class VersionStoreTest {
         var store =
                 new VersionStore(
                         runtime,
-                        new ConfigService(runtime, validator, writer, configs, dispatcher),
-                        new EditWriter(runtime, writer, validator, gate));
+                        new ConfigService(
+                                new ConfigEditor(
+                                        runtime, writer, new EditRules(validator, configs), gate),
+                                dispatcher));
         var names = new NamingValidator(1000);
         var namingWriter =
                 new NamingWriter(

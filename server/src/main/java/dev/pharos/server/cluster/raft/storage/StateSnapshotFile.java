@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** File with a snapshot of the durable state in memory. */
 public final class StateSnapshotFile {
@@ -54,14 +55,23 @@ public final class StateSnapshotFile {
 
     /** Writes a copy without users, permissions, the key of tokens and the audit. */
     void copyWithoutAccounts(Path to) throws IOException {
-        new ChecksummedFile(to, KIND).write(this::writeWithoutAccounts);
+        new ChecksummedFile(to, KIND).write(parts -> writeWithout(subjects::isSecret, parts));
     }
 
-    private void writeWithoutAccounts(Consumer<byte[]> to) {
+    /**
+     * Writes a copy without users and permissions. It keeps the key of tokens and the audit. The
+     * caller syncs it.
+     */
+    public void copyWithoutUsers(Path to) throws IOException {
+        new ChecksummedFile(to, KIND)
+                .write(parts -> writeWithout(Subjects::isUserOrPermission, parts));
+    }
+
+    private void writeWithout(Predicate<ByteBuffer> isLeftOut, Consumer<byte[]> to) {
         try {
             read(
                     part -> {
-                        if (!subjects.isSecret(part)) {
+                        if (!isLeftOut.test(part)) {
                             byte[] bytes = new byte[part.remaining()];
                             part.get(bytes);
                             to.accept(bytes);

@@ -1,0 +1,172 @@
+package dev.pharos.server.cli.change;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.api.json.InvalidJsonException;
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Tells the user which clients do not get a published content, because a gray release gives them
+ * another content.
+ */
+public record GrayWarnings(OpsClient ops) {
+    private static final int NAMED_MAX = 10;
+
+    /** Gray release whose content differs from the formal version. */
+    private record Gray(ConfigKey key, String clients, String option, boolean hasFormal) {}
+
+    /** Returns the warnings for the configurations of a request that was published. */
+    public List<String> ofRequest(JsonObject request) {
+        Namespace namespace = Namespace.of(request.text("namespaceId", ""));
+        try {
+            List<Gray> all = grays(namespace);
+            if (all.isEmpty()) {
+                return List.of();
+            }
+            Set<String> names =
+                    ops.request(request.number("id", 0)).objects("changes").stream()
+                            .map(Words::name)
+                            .collect(Collectors.toSet());
+            return warnings(
+                    all.stream().filter(one -> names.contains(Words.name(one.key()))).toList());
+        } catch (IOException e) {
+            return unknown(e);
+        }
+    }
+
+    /** Returns the warnings for the configurations of a namespace that a filter selects. */
+    public List<String> of(Namespace namespace, Predicate<ConfigKey> filter) {
+        try {
+            return warnings(
+                    grays(namespace).stream().filter(one -> filter.test(one.key())).toList());
+        } catch (IOException e) {
+            return unknown(e);
+        }
+    }
+
+    /** Returns a line for each gray release that ends when these configurations are removed. */
+    public List<String> ofRemovals(Namespace namespace, Set<ConfigKey> removed) {
+        try {
+            return removed.isEmpty()
+                    ? List.of()
+                    : grays(namespace).stream()
+                            .filter(one -> removed.contains(one.key()))
+                            .map(
+                                    one ->
+                                            "the removal of "
+                                                    + Words.name(one.key())
+                                                    + " also ends its gray release for "
+                                                    + one.clients())
+                            .toList();
+        } catch (IOException e) {
+            return unknown(e);
+        }
+    }
+
+    /**
+     * Returns the warnings for one configuration. Without a login for the API of operators, it
+     * finds only a gray release by address.
+     */
+    public List<String> of(ConfigKey key) {
+        try {
+            return warnings(
+                    grays(key.namespace()).stream().filter(one -> one.key().equals(key)).toList());
+        } catch (IOException | InvalidJsonException _) {
+            return byAddress(key);
+        }
+    }
+
+    private List<String> byAddress(ConfigKey key) {
+        try {
+            Map<String, String> query =
+                    Map.of(
+                            "beta",
+                            "true",
+                            "tenant",
+                            key.namespace().id(),
+                            "group",
+                            key.group(),
+                            "dataId",
+                            key.dataId());
+            Optional<JsonObject> gray = ops.node().object("/v1/cs/configs", query).object("data");
+            if (gray.isEmpty()) {
+                return List.of();
+            }
+            Optional<String> formal = new StoredConfigs(ops).find(key).map(ConfigContent::md5);
+            if (formal.equals(gray.get().text("md5"))) {
+                return List.of();
+            }
+            String rule = Json.parse(gray.get().text("grayRule", "{}")).text("expr", "");
+            String clients = RequestText.rule(gray.get().text("betaIps", rule));
+            return warnings(List.of(new Gray(key, clients, "", formal.isPresent())));
+        } catch (IOException | InvalidJsonException e) {
+            return unknown(e);
+        }
+    }
+
+    private List<Gray> grays(Namespace namespace) throws IOException {
+        List<Gray> found = new ArrayList<>();
+        for (JsonObject config :
+                ops.list("/config/gray/list", Map.of("namespaceId", namespace.id()))) {
+            ConfigKey key =
+                    new ConfigKey(
+                            namespace, config.text("groupName", ""), config.text("dataId", ""));
+            String md5 = config.text("md5", "");
+            for (JsonObject gray : config.objects("grays")) {
+                String rule = gray.text("rule", "");
+                if (!gray.text("md5", "").equals(md5)) {
+                    found.add(
+                            gray.text("kind", "").equals("tag")
+                                    ? new Gray(
+                                            key,
+                                            "the tag " + rule,
+                                            " --tag " + Words.quoted(rule),
+                                            !md5.isEmpty())
+                                    : new Gray(key, RequestText.rule(rule), "", !md5.isEmpty()));
+                }
+            }
+        }
+        return found;
+    }
+
+    private List<String> warnings(List<Gray> grays) {
+        List<String> lines = new ArrayList<>();
+        for (Gray one : grays.subList(0, Math.min(NAMED_MAX, grays.size()))) {
+            lines.add(
+                    "pharos: warning: "
+                            + Words.name(one.key())
+                            + " has a gray release for "
+                            + one.clients()
+                            + ". These clients get the gray release, "
+                            + (one.hasFormal()
+                                    ? "not the content that is published for all"
+                                    : "although no content is published for all")
+                            + ". To stop it: "
+                            + ops.command(Words.grayCommand(one.key()) + one.option() + " --stop"));
+        }
+        if (grays.size() > NAMED_MAX) {
+            lines.add(
+                    "pharos: warning: there are "
+                            + (grays.size() - NAMED_MAX)
+                            + " more gray releases; config list shows them");
+        }
+        return lines;
+    }
+
+    private static List<String> unknown(Exception failure) {
+        return List.of(
+                "pharos: warning: clients of a gray release may get another content; the node did"
+                        + " not list its gray releases: "
+                        + failure.getMessage());
+    }
+}

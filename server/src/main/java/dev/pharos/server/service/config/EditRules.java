@@ -1,0 +1,249 @@
+package dev.pharos.server.service.config;
+
+import dev.pharos.core.config.ConfigCommand.Expected;
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.ConfigValidator;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.SyntaxProblem;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.review.ConfigChange.Version;
+import dev.pharos.server.service.config.ConfigEdit.Keep;
+import dev.pharos.server.service.config.ConfigEdit.Patch;
+import dev.pharos.server.service.config.ConfigEdit.Remove;
+import dev.pharos.server.service.config.ConfigEdit.Replace;
+import dev.pharos.server.service.config.ConfigEdit.StopGray;
+import dev.pharos.server.spi.Decryption;
+import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.state.ConfigStateMachine;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Validates edits, and works out what they do to the stored configurations. Writes, change requests
+ * and the preview of an import all use these rules, so they agree with each other.
+ *
+ * <p>Thread: any; never blocks.
+ */
+public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachine) {
+
+    /** Returns why the names, sizes or the gray rule of an edit are not allowed. */
+    Optional<Fault> check(ConfigEdit edit, boolean acceptsBlank) {
+        return validator.key(edit.key()).or(() -> checkParts(edit, acceptsBlank));
+    }
+
+    private Optional<Fault> checkParts(ConfigEdit edit, boolean acceptsBlank) {
+        ConfigKey key = edit.key();
+        return switch (edit) {
+            case Replace replace ->
+                    checkText(key, replace.text(), acceptsBlank)
+                            .or(() -> replace.gray().flatMap(rule -> checkGray(key, rule)))
+                            .or(() -> checkMetadata(replace.metadata()));
+            case Patch patch ->
+                    patch.text()
+                            .flatMap(
+                                    text ->
+                                            checkText(
+                                                    key, text, acceptsBlank || isStored(key, text)))
+                            .or(() -> checkMetadata(patch.metadata()));
+            case Remove _, StopGray _, Keep _, ConfigEdit.Copy _ -> Optional.empty();
+        };
+    }
+
+    private Optional<Fault> checkText(ConfigKey key, String text, boolean acceptsBlank) {
+        String clear = inClear(key, text);
+        return acceptsBlank ? validator.contentSize(clear) : validator.content(clear);
+    }
+
+    private boolean isStored(ConfigKey key, String text) {
+        return formal(key)
+                .map(Version::content)
+                .filter(content -> content.isReadable() && content.text().equals(text))
+                .isPresent();
+    }
+
+    private Optional<Fault> checkMetadata(ConfigMetadata metadata) {
+        return validator.metadata(McpNameTag.withoutServerName(metadata));
+    }
+
+    /**
+     * Checks a rule and the number of gray releases. The state machine cannot check that number,
+     * because logs of earlier releases exceed it.
+     */
+    Optional<Fault> checkGray(ConfigKey key, GrayRelease.Rule rule) {
+        Optional<Fault> ofRule =
+                switch (rule) {
+                    case GrayRelease.AddressRule(String ips) ->
+                            ips.isBlank()
+                                    ? Optional.of(new Fault.Invalid("betaIps", ips, "addresses"))
+                                    : Optional.empty();
+                    case GrayRelease.TagRule(String tag) -> validator.tag(tag);
+                };
+        return ofRule.or(() -> view(key).flatMap(view -> validator.grayLimit(view, rule)));
+    }
+
+    /**
+     * Returns the edit that applies a patch to {@code base}. Its condition is the condition of the
+     * patch.
+     *
+     * <p>Fails: throws {@code NotFound} if there is no base and the patch has no text.
+     */
+    Replace apply(Patch patch, Optional<Version> base) {
+        ConfigKey key = patch.key();
+        Optional<ConfigContent> content = base.map(Version::content);
+        String text =
+                patch.text()
+                        .map(given -> inClear(key, given))
+                        .or(() -> content.map(ConfigContent::text))
+                        .orElseThrow(
+                                () ->
+                                        new FaultException(
+                                                new Fault.NotFound(
+                                                        "configuration", key.toString())));
+        String type =
+                patch.type()
+                        .or(() -> content.map(ConfigContent::type))
+                        .or(() -> ConfigTypes.ofName(key.dataId()))
+                        .orElse("");
+        String encryptedKey = patch.encryptedKey().orElseGet(() -> dataKey(key, text, content));
+        ConfigMetadata named = patch.metadata();
+        ConfigMetadata kept = base.map(Version::metadata).orElse(ConfigMetadata.NONE);
+        ConfigMetadata metadata =
+                new ConfigMetadata(
+                        named.app(),
+                        named.tags(),
+                        patched(named.desc(), kept.desc()),
+                        patched(named.use(), kept.use()),
+                        patched(named.effect(), kept.effect()),
+                        patched(named.schema(), kept.schema()));
+        return new Replace(
+                key, text, type, encryptedKey, metadata, Optional.empty(), patch.expected());
+    }
+
+    private static Optional<String> patched(Optional<String> named, Optional<String> kept) {
+        return named.or(() -> kept).filter(value -> !value.isEmpty());
+    }
+
+    /**
+     * Returns the data key of the version that has this text. Clients could not decrypt another
+     * text with that key.
+     */
+    private String dataKey(ConfigKey key, String text, Optional<ConfigContent> base) {
+        return Stream.concat(
+                        base.stream(), view(key).stream().flatMap(view -> view.contents().stream()))
+                .filter(content -> content.text().equals(text))
+                .findFirst()
+                .map(ConfigContent::encryptedKey)
+                .orElse("");
+    }
+
+    /**
+     * Returns edits that have the same effect on the current state, and that each correspond to one
+     * command. The result has no patches, and its removals leave the gray releases to edits of
+     * their own.
+     *
+     * @param checksMetadata whether all members can read a condition on metadata
+     */
+    Stream<ConfigEdit> resolve(ConfigEdit edit, boolean checksMetadata) {
+        return switch (edit) {
+            case Replace replace -> Stream.of(resolve(replace, checksMetadata));
+            case Patch patch -> Stream.of(resolve(applyToStored(patch), checksMetadata));
+            case Remove remove when !remove.keepsGrays() ->
+                    Stream.concat(
+                            Stream.of(new Remove(remove.key(), remove.expected(), true)),
+                            view(remove.key()).stream()
+                                    .flatMap(view -> view.grays().stream())
+                                    .map(gray -> new StopGray(remove.key(), gray.rule().name())));
+            case Remove _, StopGray _, Keep _, ConfigEdit.Copy _ -> Stream.of(edit);
+        };
+    }
+
+    private Replace resolve(Replace edit, boolean checksMetadata) {
+        String type =
+                edit.gray().isPresent() && edit.type().isEmpty() // golden 41-config-v2/get-tag
+                        ? formal(edit.key()).map(one -> one.content().type()).orElse("")
+                        : edit.type();
+        return new Replace(
+                edit.key(),
+                inClear(edit.key(), edit.text()),
+                type,
+                edit.encryptedKey(),
+                edit.metadata(),
+                edit.gray(),
+                checksMetadata
+                        ? edit.expected()
+                        : edit.expected().flatMap(EditRules::withoutMetadata));
+    }
+
+    private static Optional<Expected> withoutMetadata(Expected expected) {
+        return expected.metadataDigest().isPresent() && expected.md5().equals(Expected.ANY_CONTENT)
+                ? Optional.empty()
+                : Optional.of(new Expected(expected.md5(), expected.always()));
+    }
+
+    /**
+     * Applies a patch to the stored version, on the condition that the parts which it keeps do not
+     * change meanwhile.
+     */
+    private Replace applyToStored(Patch patch) {
+        Optional<Version> base = stateMachine.findConclusively(() -> formal(patch.key()));
+        Replace applied = apply(patch, base);
+        Expected expected =
+                base.map(
+                                stored ->
+                                        patch.expected()
+                                                .orElseGet(
+                                                        () ->
+                                                                new Expected(
+                                                                        patch.text().isPresent()
+                                                                                ? Expected
+                                                                                        .ANY_CONTENT
+                                                                                : stored.content()
+                                                                                        .md5(),
+                                                                        true))
+                                                .andMetadata(
+                                                        stored.content().type(), stored.metadata()))
+                        .orElseGet(() -> patch.expected().orElse(Expected.NOTHING));
+        return new Replace(
+                patch.key(), applied.content(), applied.metadata(), Optional.of(expected));
+    }
+
+    /**
+     * Returns where the content of an edit does not parse. A content that is stored already is not
+     * checked again.
+     */
+    Optional<SyntaxProblem> syntaxProblem(Replace edit) {
+        ConfigContent content = edit.content();
+        return formal(edit.key()).map(Version::content).filter(content::equals).isPresent()
+                ? Optional.empty()
+                : ConfigTypes.check(edit.key().dataId(), content);
+    }
+
+    /**
+     * Decrypts a text that a node has encrypted for this same configuration, such as a version from
+     * the folder {@code set-aside}. Returns any other text unchanged, so that a user cannot have
+     * the secret of another configuration decrypted.
+     */
+    private String inClear(ConfigKey key, String text) {
+        if (!key.isCipher()) {
+            return text;
+        }
+        Decryption decryption = stateMachine.decryption();
+        ConfigContent given = ConfigContent.of(text, "", "");
+        ConfigContent clear = decryption.apply(key, given);
+        return clear.isReadable() && decryption.storedMd5s(key, clear).contains(given.md5())
+                ? clear.text()
+                : text;
+    }
+
+    Optional<ConfigView> view(ConfigKey key) {
+        return stateMachine.find(key).map(EncodedValue::value);
+    }
+
+    private Optional<Version> formal(ConfigKey key) {
+        return view(key).flatMap(ConfigView::formal).map(Version::of);
+    }
+}

@@ -1,0 +1,103 @@
+package dev.pharos.server.service.review;
+
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Resource;
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.Findings;
+import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.text.ShellWords;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds gray releases that clients still get although their reason has ended. A removal through an
+ * API of Nacos leaves them behind. An older dump of the database can bring them back.
+ *
+ * <p>Thread: any; never blocks.
+ */
+public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
+
+    /**
+     * Returns one finding for each cause. It counts the configurations, and names the first of
+     * them.
+     */
+    public List<Findings.Finding> check() {
+        if (configs.withGrays().isEmpty() || requests.log().stateMachine().isStale()) {
+            return List.of();
+        }
+        List<ConfigView> ofRemoved =
+                configs.withGrays().stream()
+                        .filter(view -> leftByRemoval(view).isPresent())
+                        .toList();
+        List<ConfigKey> ofClosed = requests.ofClosedRequests();
+        List<Findings.Finding> found = new ArrayList<>();
+        if (!ofRemoved.isEmpty()) {
+            ConfigView first = ofRemoved.getFirst();
+            String option =
+                    leftByRemoval(first).map(GrayRelease::rule).orElse(null)
+                                    instanceof GrayRelease.TagRule(String tag)
+                            ? " --tag " + ShellWords.quoted(tag)
+                            : "";
+            found.add(
+                    finding(
+                            FindingKind.GRAY_OF_REMOVED,
+                            "configurations",
+                            ofRemoved.size(),
+                            first.key(),
+                            option));
+        }
+        if (!ofClosed.isEmpty()) {
+            found.add(
+                    finding(
+                            FindingKind.GRAY_OF_CLOSED_REQUEST,
+                            "change requests",
+                            ofClosed.size(),
+                            ofClosed.getFirst(),
+                            ""));
+        }
+        return found;
+    }
+
+    /**
+     * Returns a gray release whose formal version was removed. A configuration may also begin as a
+     * gray release; that gray release is newer than any removal in the history.
+     */
+    private Optional<GrayRelease> leftByRemoval(ConfigView view) {
+        if (view.formal().isPresent()) {
+            return Optional.empty();
+        }
+        return configs.history(view.key()).stream()
+                .filter(row -> row.gray().isEmpty())
+                .findFirst()
+                .flatMap(
+                        last ->
+                                view.grays().stream()
+                                        .filter(
+                                                gray ->
+                                                        last.operation()
+                                                                        != HistoryRow.Operation
+                                                                                .DELETE
+                                                                || gray.modified().atMillis()
+                                                                        <= last.changed()
+                                                                                .atMillis())
+                                        .findFirst());
+    }
+
+    private static Findings.Finding finding(
+            FindingKind kind, String place, int count, ConfigKey key, String option) {
+        String names =
+                ShellWords.quoted(key.dataId())
+                        + " --group "
+                        + ShellWords.quoted(key.group())
+                        + " --namespace "
+                        + ShellWords.quoted(key.namespace().id());
+        return kind.at(place, count, key, names + option)
+                .naming(
+                        List.of(Resource.of(key)),
+                        kind.at(place, count, Findings.HIDDEN, "DATA_ID"));
+    }
+}
