@@ -41,6 +41,11 @@ record Api(int port) {
         get("/v1/console/health/liveness").header("Connection", "close").send();
     }
 
+    /** Returns the health of the node, with its findings. */
+    String health() {
+        return get("/actuator/health").sendOnce().text();
+    }
+
     /** Returns the token of a user. Fails: if the password is wrong. */
     String login(String user, String password) {
         return request("POST", "/v3/auth/user/login")
@@ -63,6 +68,7 @@ record Api(int port) {
             this.method = method;
             this.target = new StringJoiner("&", url + "?", "");
             headers.put(IDENTITY, IDENTITY);
+            headers.put("User-Agent", "model"); // the Java SDK gets a token for any password
         }
 
         /** Adds a parameter, unless its value is empty. */
@@ -112,7 +118,7 @@ record Api(int port) {
                             .until(this::sendOnce, one -> one.status() != UNAVAILABLE);
         }
 
-        private Answer sendOnce() {
+        Answer sendOnce() {
             try {
                 HttpURLConnection http =
                         (HttpURLConnection) URI.create(target.toString()).toURL().openConnection();

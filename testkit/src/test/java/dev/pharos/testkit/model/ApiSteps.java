@@ -216,15 +216,17 @@ record ApiSteps(Api api, Model model, Choices choose) {
                 to,
                 "OVERWRITE",
                 api.get(CONFIG + "/export").with("namespaceId", from).send().bytes());
-        sources.forEach(
-                (key, version) -> {
-                    ConfigName target = new ConfigName(to, key.dataId());
-                    store(target, version.by("importer"));
-                    // An export states the application also if there is none.
-                    model.formal.computeIfPresent(
-                            target, (_, stored) -> stored.withApp(version.app()));
-                });
+        sources.forEach((key, version) -> storeExported(new ConfigName(to, key.dataId()), version));
         return "export " + from + " and import it into " + to;
+    }
+
+    /**
+     * Stores a version as the import of an export does. An export states the application also if
+     * there is none.
+     */
+    void storeExported(ConfigName key, Version version) {
+        store(key, version.by("importer"));
+        model.formal.computeIfPresent(key, (_, stored) -> stored.withApp(version.app()));
     }
 
     /** Returns a backup, which has the accounts only for an administrator. */
@@ -245,7 +247,7 @@ record ApiSteps(Api api, Model model, Choices choose) {
         return api.login(Model.ADMIN.user(), model.users.getOrDefault(Model.ADMIN.user(), ""));
     }
 
-    private void upload(String namespace, String policy, byte[] zip) {
+    void upload(String namespace, String policy, byte[] zip) {
         ByteArrayOutputStream form = new ByteArrayOutputStream();
         form.writeBytes(
                 ("--form-part\r\nContent-Disposition: form-data;"

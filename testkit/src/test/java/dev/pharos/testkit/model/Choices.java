@@ -14,9 +14,13 @@ final class Choices {
                     new ConfigName("dev", "a.yml"),
                     new ConfigName("dev", "b"));
 
-    private final SplittableRandom random;
+    static final ConfigName SECRET = new ConfigName(Model.PUBLIC, "cipher-c");
 
-    Choices(long seed) {
+    private final SplittableRandom random;
+    private final boolean hasSecret;
+
+    Choices(long seed, boolean hasSecret) {
+        this.hasSecret = hasSecret;
         this.random = new SplittableRandom(seed);
     }
 
@@ -32,8 +36,15 @@ final class Choices {
         return random.nextInt(count) == 0;
     }
 
-    /** Returns a key; the first one more often, so that it gets a long history. */
     ConfigName key() {
+        return hasSecret && oneIn(4) ? SECRET : plainKey();
+    }
+
+    /**
+     * Returns a key that is never encrypted; the first one more often, so that it gets a long
+     * history.
+     */
+    ConfigName plainKey() {
         return oneIn(3) ? KEYS.getFirst() : of(KEYS);
     }
 

@@ -6,6 +6,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -57,8 +58,47 @@ final class Database implements AutoCloseable {
 
     /** Removes all rows, and the tables that nodes have added. */
     void clear() {
-        run("DROP TABLE IF EXISTS pharos_state, pharos_change");
+        run("DROP TABLE IF EXISTS pharos_state, pharos_change, pharos_safeguard");
         rows("SHOW TABLES").forEach(table -> run("DELETE FROM " + table.getFirst()));
+    }
+
+    MariaDb server() {
+        return server;
+    }
+
+    /**
+     * Copies all tables. The copy has no safeguards, like a dump from before the first safeguard.
+     */
+    void dump() {
+        run("DROP DATABASE IF EXISTS dump");
+        run("CREATE DATABASE dump CHARACTER SET utf8mb4");
+        dumpedTables()
+                .forEach(table -> run("CREATE TABLE dump." + table + " AS SELECT * FROM " + table));
+    }
+
+    /** Replaces all rows by the rows of the last {@link #dump}. */
+    void loadDump() {
+        together(
+                () ->
+                        dumpedTables()
+                                .forEach(
+                                        table -> {
+                                            run("DELETE FROM " + table);
+                                            run(
+                                                    "INSERT INTO "
+                                                            + table
+                                                            + " SELECT * FROM dump."
+                                                            + table);
+                                        }));
+    }
+
+    /** Returns the tables. The first is pharos_state, whose row a node locks before all others. */
+    private List<String> dumpedTables() {
+        return rows("SHOW TABLES").stream()
+                .map(List::getFirst)
+                .filter(table -> !table.equals("pharos_safeguard"))
+                .sorted(Comparator.comparing(table -> !table.equals("pharos_state")))
+                .toList();
     }
 
     /** Makes changes in one transaction. */

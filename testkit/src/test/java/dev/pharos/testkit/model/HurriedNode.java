@@ -41,13 +41,15 @@ final class HurriedNode implements AutoCloseable {
     }
 
     /** Restores a backup for the stopped node. */
-    void restore(Path backup) throws IOException {
+    void restore(Path backup, RestorePolicy policy) throws IOException {
         try (DataFolder folder = DataFolder.open(data)) {
             // The name of that folder has the second, in which another restore may follow.
-            FileUtils.delete(
-                    BackupRestorer.restoreTo(folder, backup, true, RestorePolicy.REPLACE)
-                            .orElseThrow());
+            FileUtils.delete(BackupRestorer.restoreTo(folder, backup, true, policy).orElseThrow());
         }
+    }
+
+    Path data() {
+        return data;
     }
 
     /** Does the work now that the node would do within the next seconds. */

@@ -24,6 +24,8 @@ final class Model {
     static final Membership ADMIN = new Membership("ROLE_ADMIN", "nacos");
     static final List<String> NAMESPACES = List.of(PUBLIC, "dev");
 
+    static final String PROTECTION_LOST = "protection-lost";
+    static final String CHECK_LOST = "syntax-check-lost";
     private static final String RESTORE = "pharos restore";
 
     final Map<ConfigName, Version> formal = new HashMap<>();
@@ -49,6 +51,17 @@ final class Model {
     final List<ChangeRequest> requests = new ArrayList<>();
 
     final Set<String> protectedNamespaces = new TreeSet<>();
+
+    final Set<String> checkedNamespaces = new TreeSet<>();
+
+    /**
+     * Codes of the findings about safeguards that only the database has. Those safeguards are still
+     * in force.
+     */
+    final Set<String> lostSafeguards = new TreeSet<>();
+
+    /** Names of the agents, which are in the namespace that may be protected. */
+    final Set<String> agents = new TreeSet<>();
 
     record ConfigName(String namespace, String dataId) {}
 
@@ -142,6 +155,9 @@ final class Model {
         copy.rights.addAll(rights);
         copy.requests.addAll(requests);
         copy.protectedNamespaces.addAll(protectedNamespaces);
+        copy.checkedNamespaces.addAll(checkedNamespaces);
+        copy.lostSafeguards.addAll(lostSafeguards);
+        copy.agents.addAll(agents);
         return copy;
     }
 
@@ -215,7 +231,63 @@ final class Model {
         grays.forEach((key, all) -> restored.grays(key).putAll(all));
         restored.history.clear();
         restored.history.addAll(history);
+        restored.keepSafeguardsOf(this);
         return restored;
+    }
+
+    /**
+     * Returns the model of a node whose log is the log of {@code former}, while its database stays
+     * as it is here.
+     */
+    Model withLogOf(Model former, boolean hasPermissionTable) {
+        Model mixed = copy();
+        mixed.requests.clear();
+        mixed.requests.addAll(former.requests);
+        mixed.protectedNamespaces.clear();
+        mixed.protectedNamespaces.addAll(former.protectedNamespaces);
+        mixed.checkedNamespaces.clear();
+        mixed.checkedNamespaces.addAll(former.checkedNamespaces);
+        mixed.lostSafeguards.clear();
+        mixed.lostSafeguards.addAll(former.lostSafeguards);
+        mixed.keepSafeguardsOf(this);
+        if (!hasPermissionTable) {
+            mixed.rights.clear();
+        }
+        return mixed;
+    }
+
+    /**
+     * Returns the model of a node whose tables have gone back to those of {@code dumped}, while its
+     * log stays as it is here.
+     */
+    Model withTablesOf(Model dumped, boolean hasPermissionTable) {
+        Model mixed = dumped.withLogOf(this, true);
+        mixed.protectedNamespaces.retainAll(protectedNamespaces); // the dump has no safeguards
+        mixed.checkedNamespaces.retainAll(checkedNamespaces);
+        mixed.lostSafeguards.retainAll(lostSafeguards);
+        if (!hasPermissionTable) {
+            mixed.rights.clear();
+            mixed.rights.addAll(rights);
+        }
+        return mixed;
+    }
+
+    /**
+     * Keeps the safeguards that the database has from {@code before}. They are lost if this log
+     * does not have them.
+     */
+    private void keepSafeguardsOf(Model before) {
+        keepSafeguard(PROTECTION_LOST, protectedNamespaces, before.protectedNamespaces);
+        keepSafeguard(CHECK_LOST, checkedNamespaces, before.checkedNamespaces);
+    }
+
+    private void keepSafeguard(String finding, Set<String> own, Set<String> ofDatabase) {
+        if (lostSafeguards.remove(finding)) { // it was not in the log
+            own.clear();
+        }
+        if (own.addAll(ofDatabase)) {
+            lostSafeguards.add(finding);
+        }
     }
 
     boolean isEmpty(String namespace) {

@@ -2,7 +2,9 @@ package dev.pharos.testkit.model;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.server.service.encryption.KeyFile;
 import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.storage.mysql.RestorePolicy;
 import dev.pharos.testkit.machine.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +28,14 @@ final class ModelRun {
     private final Optional<Database> database;
     private final Choices choose;
 
-    /** Every other run of a store also has change requests. */
+    /** Two of three runs of a store have change requests. */
     private final boolean hasReviews;
+
+    /**
+     * One of three runs also has encryption, agents, syntax checks, concurrent writes, and faults
+     * of its database and its data folder.
+     */
+    private final boolean hasEverything;
 
     private final Api api;
     private final HurriedNode node;
@@ -35,6 +44,9 @@ final class ModelRun {
 
     /** The model at the time of the backup. */
     private Optional<Model> backedUp = Optional.empty();
+
+    /** The model at the time of the dump of the database. */
+    private Optional<Model> dumped = Optional.empty();
 
     /**
      * Kind of step.
@@ -46,18 +58,23 @@ final class ModelRun {
     private record Step(int weight, boolean isDelayed, Callable<String> action) {}
 
     ModelRun(Path folder, int port, Store store, Optional<Database> database, long seed)
-            throws SettingException {
+            throws IOException {
         this.folder = Folders.emptied(folder);
         this.store = store;
         this.database = database;
-        this.choose = new Choices(seed);
-        this.hasReviews = seed / Store.values().length % 2 == 0;
+        long kind = Math.floorMod(seed / Store.values().length, 3);
+        this.hasReviews = kind != 1;
+        this.hasEverything = kind == 2;
+        this.choose = new Choices(seed, hasEverything);
         this.api = new Api(port);
-        this.node =
-                new HurriedNode(
-                        folder.resolve("data"),
-                        port,
-                        database.map(Database::settings).orElse(Map.of()));
+        Map<String, String> settings =
+                new HashMap<>(database.map(Database::settings).orElse(Map.of()));
+        if (hasEverything) {
+            settings.put(
+                    "pharos.encryption.key-file",
+                    Files.writeString(folder.resolve("keys"), KeyFile.newKey()).toString());
+        }
+        this.node = new HurriedNode(folder.resolve("data"), port, settings);
     }
 
     /** Returns the steps so far. */
@@ -71,10 +88,16 @@ final class ModelRun {
         try (node) {
             node.start();
             compareSoon();
-            for (int i = 0; i < (hasReviews ? 2 * STEPS : STEPS); i++) {
+            if (hasEverything) {
+                new FeatureSteps(api, model, choose).startEncryption();
+            }
+            for (int i = 0; i < STEPS * (hasEverything ? 4 : hasReviews ? 2 : 1); i++) {
                 Step step =
                         choose.of(
-                                steps().flatMap(
+                                Stream.concat(
+                                                steps(),
+                                                hasEverything ? furtherSteps() : Stream.empty())
+                                        .flatMap(
                                                 one ->
                                                         Collections.nCopies(one.weight(), one)
                                                                 .stream())
@@ -106,7 +129,7 @@ final class ModelRun {
                         new Step(3, false, this::restart),
                         new Step(4, true, this::backUpOrRestore),
                         new Step(hasReviews ? 45 : 0, true, reviews::advance),
-                        new Step(hasReviews ? 6 : 0, false, reviews::toggleProtection)),
+                        new Step(hasReviews ? 6 : 0, true, reviews::toggleProtection)),
                 database.stream()
                         .map(one -> new SqlSteps(one, store, model, choose))
                         .flatMap(
@@ -117,6 +140,78 @@ final class ModelRun {
                                                 new Step(1, true, sql::removeGrays),
                                                 new Step(1, true, sql::changeNamespace),
                                                 new Step(2, true, sql::changeAccounts))));
+    }
+
+    private Stream<Step> furtherSteps() {
+        FeatureSteps features = new FeatureSteps(api, model, choose);
+        return Stream.concat(
+                Stream.of(
+                        new Step(8, false, features::changeTwoFields),
+                        new Step(6, false, () -> features.removeBesideGray(node)),
+                        new Step(6, false, features::changeAgent),
+                        new Step(4, true, features::toggleSyntaxCheck)),
+                database.stream()
+                        .map(one -> new DatabaseFaults(api, one, model, choose))
+                        .flatMap(
+                                faults ->
+                                        Stream.of(
+                                                new Step(2, true, faults::hang),
+                                                        new Step(8, true, () -> dumpOrLoad(faults)),
+                                                new Step(3, true, () -> loseDataFolder(faults)),
+                                                        new Step(
+                                                                6,
+                                                                true,
+                                                                () ->
+                                                                        restoreBesideDatabase(
+                                                                                faults)))));
+    }
+
+    private String dumpOrLoad(DatabaseFaults faults) throws IOException {
+        faults.revokeUnusedRights();
+        compareSoon();
+        if (dumped.isEmpty()) {
+            faults.database().dump();
+            dumped = Optional.of(model.copy());
+            return "dump";
+        }
+        Path setAside = Folders.emptied(node.data().resolve("set-aside"));
+        Model before = model;
+        faults.database().loadDump();
+        model = before.withTablesOf(dumped.get(), hasPermissionTable());
+        dumped = Optional.empty();
+        done.add("load the dump");
+        compareSoon();
+        new DatabaseFaults(api, faults.database(), model, choose).importSetAside(setAside, before);
+        return "import what was set aside";
+    }
+
+    private String loseDataFolder(DatabaseFaults faults) throws IOException, SettingException {
+        faults.revokeUnusedRights();
+        compareSoon();
+        node.close();
+        Folders.emptied(node.data());
+        node.start();
+        model = model.withLogOf(new Model(), hasPermissionTable());
+        return "lose the data folder";
+    }
+
+    private String restoreBesideDatabase(DatabaseFaults faults)
+            throws IOException, SettingException {
+        if (backedUp.isEmpty()) {
+            return backUpOrRestore();
+        }
+        faults.revokeUnusedRights();
+        compareSoon();
+        node.close();
+        node.restore(folder.resolve("backup"), RestorePolicy.KEEP);
+        node.start();
+        model = model.withLogOf(backedUp.get(), hasPermissionTable());
+        backedUp = Optional.empty();
+        return "restore, and keep the database";
+    }
+
+    private boolean hasPermissionTable() {
+        return store.tables().orElseThrow().hasPermissions();
     }
 
     private String restart() throws IOException, SettingException {
@@ -133,7 +228,8 @@ final class ModelRun {
             return "back up";
         }
         node.close();
-        node.restore(file);
+        node.restore(file, RestorePolicy.REPLACE);
+        dumped = Optional.empty(); // the database gets a new id, so the dump is of another database
         node.start();
         model = database.isPresent() ? model.restoredFrom(backedUp.get()) : backedUp.get();
         backedUp = Optional.empty();
@@ -154,6 +250,7 @@ final class ModelRun {
                         () -> {
                             node.hurry(10);
                             compare();
+                            new Reads(api, store, model).lostSafeguards();
                         });
     }
 }

@@ -16,6 +16,7 @@ import dev.pharos.testkit.model.Model.Version;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,7 @@ record Reads(Api api, Store store, Model model) {
         audit();
         accounts();
         reviews();
+        agents();
     }
 
     /** Returns some members of an object, with an empty text for those that it lacks. */
@@ -272,7 +274,10 @@ record Reads(Api api, Store store, Model model) {
         assertThat(
                         api.get("/v3/auth/audit").wholeList().send().items().stream()
                                 .map(json -> text(json, "user") + ": " + text(json, "change"))
-                                .filter(line -> line.contains(" config="))
+                                .filter(
+                                        line ->
+                                                line.contains(" config=")
+                                                        && line.contains("/" + Model.GROUP + "/"))
                                 .sorted(byRelease))
                 .as("audit")
                 .containsExactlyElementsOf(
@@ -314,6 +319,26 @@ record Reads(Api api, Store store, Model model) {
                                     .map(one -> List.of(parts(one.before()), parts(one.after())))
                                     .toList());
         }
+    }
+
+    private void agents() {
+        assertThat(
+                        api.get("/v3/admin/ai/a2a/list")
+                                .with("namespaceId", ReviewSteps.PROD)
+                                .wholeList()
+                                .send()
+                                .items())
+                .map(json -> text(json, "name"))
+                .as("agents")
+                .containsExactlyInAnyOrderElementsOf(model.agents);
+    }
+
+    /** Compares the findings about lost safeguards, which follow a change after a few seconds. */
+    void lostSafeguards() {
+        String health = api.health();
+        assertThat(Stream.of(Model.PROTECTION_LOST, Model.CHECK_LOST).filter(health::contains))
+                .as("findings in %s", health)
+                .containsExactlyInAnyOrderElementsOf(model.lostSafeguards);
     }
 
     private static List<String> version(JsonValue change, String side) {
@@ -360,7 +385,9 @@ record Reads(Api api, Store store, Model model) {
     /** Compares the tables, as a Nacos reads them. */
     void compare(Database database) {
         List<List<String>> rows = new ArrayList<>();
-        model.formal.forEach(
+        Map<ConfigName, Version> plain = new HashMap<>(model.formal);
+        plain.keySet().removeIf(key -> key.dataId().startsWith("cipher-"));
+        plain.forEach(
                 (key, one) ->
                         SqlSteps.tenants(store, key)
                                 .forEach(
@@ -378,9 +405,9 @@ record Reads(Api api, Store store, Model model) {
         assertThat(
                         database.rows(
                                 "SELECT tenant_id, data_id, content, md5, type, app_name, c_desc,"
-                                        + " (SELECT GROUP_CONCAT(tag_name ORDER BY nid) FROM"
-                                        + " config_tags_relation t WHERE t.id = c.id) FROM"
-                                        + " config_info c"))
+                                    + " (SELECT GROUP_CONCAT(tag_name ORDER BY nid) FROM"
+                                    + " config_tags_relation t WHERE t.id = c.id) FROM config_info"
+                                    + " c WHERE group_id = 'G' AND data_id NOT LIKE 'cipher-%'"))
                 .as("table config_info")
                 .containsExactlyInAnyOrderElementsOf(rows);
         assertThat(
@@ -394,6 +421,12 @@ record Reads(Api api, Store store, Model model) {
                                         + Database.NOW_OF_URL
                                         + ")) > 30"))
                 .as("times in the wrong zone")
+                .isEmpty();
+        assertThat(
+                        database.rows(
+                                "SELECT data_id FROM config_info WHERE data_id LIKE 'cipher-%' AND"
+                                        + " content NOT LIKE 'pharos-aes-gcm:%'"))
+                .as("secrets in clear")
                 .isEmpty();
         assertThat(database.rows("SELECT username FROM users"))
                 .map(List::getFirst)

@@ -8,6 +8,8 @@ import dev.pharos.testkit.model.Model.ConfigName;
 import dev.pharos.testkit.model.Model.Version;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /** Random work on change requests and protection, each step made in the model too. */
 record ReviewSteps(Api api, Model model, Choices choose) {
@@ -15,7 +17,7 @@ record ReviewSteps(Api api, Model model, Choices choose) {
     static final String OPS = "/v3/admin/ops";
 
     /** The namespace that may be protected; no other kind of step writes there. */
-    private static final String PROD = "prod";
+    static final String PROD = "prod";
 
     private static final String CALLER = Caller.SERVER;
     private static final String BETA = "beta";
@@ -58,6 +60,7 @@ record ReviewSteps(Api api, Model model, Choices choose) {
     String toggleProtection() {
         ConfigName key = new ConfigName(PROD, "b");
         boolean wasProtected = model.protectedNamespaces.remove(PROD);
+        model.lostSafeguards.remove(Model.PROTECTION_LOST);
         api.request("POST", "/v3/admin/cs/config")
                 .of(key)
                 .with("content", "direct")
@@ -160,7 +163,7 @@ record ReviewSteps(Api api, Model model, Choices choose) {
         return set(id, "APPROVED");
     }
 
-    private String close(int id, String step, String status) {
+    String close(int id, String step, String status) {
         call("POST", "/" + step, id).send().expect(true);
         stopGray(request(id));
         return set(id, status);
@@ -229,13 +232,40 @@ record ReviewSteps(Api api, Model model, Choices choose) {
             one.after()
                     .ifPresentOrElse(
                             after -> model.replace(one.key(), after.by(CALLER)),
-                            () -> model.remove(one.key(), CALLER));
+                            () -> removeWithGrays(one.key()));
         }
         removeGrays(request);
         if (request.reverts() != 0) {
             set(request.reverts(), "ROLLED_BACK");
         }
         return set(id, "PUBLISHED");
+    }
+
+    private void removeWithGrays(ConfigName key) {
+        model.remove(key, CALLER);
+        List.copyOf(model.grays(key).keySet()).forEach(name -> model.removeGray(key, name, CALLER));
+    }
+
+    /**
+     * Returns the id of a waiting request that has a gray release. If there is none, it tries to
+     * make one.
+     */
+    OptionalInt releasedRequest() {
+        if (findReleased().isEmpty()) {
+            create();
+            release(model.requests.size());
+        }
+        return findReleased();
+    }
+
+    private OptionalInt findReleased() {
+        return IntStream.rangeClosed(1, model.requests.size())
+                .filter(
+                        id ->
+                                isWaiting(request(id))
+                                        && request(id).wasReleased()
+                                        && request(id).changes().stream().anyMatch(this::hasGray))
+                .findFirst();
     }
 
     private void stopGray(ChangeRequest request) {

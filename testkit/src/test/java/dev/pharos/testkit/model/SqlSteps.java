@@ -41,7 +41,7 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
     }
 
     String publish() {
-        ConfigName key = choose.key();
+        ConfigName key = choose.plainKey();
         Version version = choose.version();
         boolean isNacos = choose.oneIn(2);
         if (version.isSameAs(model.formal.get(key))) {
@@ -131,7 +131,7 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
     }
 
     String remove() {
-        ConfigName key = choose.key();
+        ConfigName key = choose.plainKey();
         boolean isNacos = choose.oneIn(2) && model.formal(key).isPresent();
         database.together(
                 () -> {
@@ -150,7 +150,7 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
     }
 
     String removeGrays() {
-        ConfigName key = choose.key();
+        ConfigName key = choose.plainKey();
         List<List<String>> tables = database.rows("SHOW TABLES LIKE 'config\\_info\\_%'");
         database.together(
                 () -> {

@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The data folder and the tables of each Nacos behave like one plain model. The seed chooses the
- * store and the steps; {@code -Dseed=} repeats a failure, and with {@code -Dseeds=} goes on from
- * there.
+ * The data folder and the tables of each Nacos behave like one plain model, also when features and
+ * faults meet. The seed chooses the store and the steps; {@code -Dseed=} repeats a failure, and
+ * with {@code -Dseeds=} goes on from there.
  */
 @Order(3)
 final class StoreLaws {
     private static final List<Store> STORES = List.of(Store.values());
-    private static final int SEEDS = 10;
+    private static final int SEEDS = 15;
     private static final int MANY = 2_000;
 
     /** Seeds that once found a defect. */
