@@ -79,10 +79,10 @@ final class ServiceHistoryFaultIT {
 
     @Test
     @Tag("all")
-    void answersBesideNodesOfTheLastRelease() throws Exception {
+    void answersBesideNodesWithoutAServiceHistory() throws Exception {
         try (NodeCluster cluster =
                 NodeCluster.startFrom(
-                        EarlierRelease.LAST.build(),
+                        EarlierRelease.SECOND.build(),
                         Path.of("target", "service-history-mixed"),
                         3,
                         NO_LOGIN)) {

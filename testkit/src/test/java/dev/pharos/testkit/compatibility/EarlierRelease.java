@@ -1,21 +1,16 @@
 package dev.pharos.testkit.compatibility;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.core.model.Namespace;
-import dev.pharos.server.bootstrap.Main;
 import dev.pharos.testkit.cluster.ServerBuild;
 import dev.pharos.testkit.machine.Folders;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +22,8 @@ import org.junit.jupiter.api.Assumptions;
 /** Earlier releases, which are built from the history of this repository. */
 public enum EarlierRelease {
     FIRST("aeb6649", "dev.pharos.server.boot.Main"),
-    LAST("9a5055dd", "dev.pharos.server.bootstrap.Main");
+    SECOND("9a5055dd", "dev.pharos.server.bootstrap.Main"),
+    LAST("9a4c9cf5", "dev.pharos.server.bootstrap.Main");
 
     private static final Map<EarlierRelease, ServerBuild> BUILDS = new HashMap<>();
 
@@ -40,8 +36,8 @@ public enum EarlierRelease {
     }
 
     /**
-     * Compiles it against today's libraries, once. A clone without the whole history skips the
-     * test.
+     * Compiles it once, with the libraries that it was released with. A clone without the whole
+     * history skips the test.
      */
     public ServerBuild build() throws Exception {
         synchronized (BUILDS) { // test classes run side by side
@@ -60,11 +56,10 @@ public enum EarlierRelease {
         Folders.emptied(sources);
         Path archive = sources.resolve("sources.tar");
         String[] git = {"git", "-C", "..", "archive", "-o", archive.toString(), commit};
-        assertThat(run(Stream.of(git, new String[] {"core", "server"}).flatMap(Arrays::stream)))
-                .isZero();
+        assertThat(run(git)).isZero();
         assertThat(run("tar", "-xf", archive.toString(), "-C", sources.toString())).isZero();
 
-        String libraries = libraries();
+        String libraries = libraries(sources);
         Path classes = Files.createDirectories(sources.resolve("classes"));
         List<String> options = new ArrayList<>(List.of("-nowarn", "-proc:none"));
         options.addAll(List.of("-cp", libraries, "-d", classes.toString()));
@@ -83,23 +78,34 @@ public enum EarlierRelease {
         return new ServerBuild(classpath, main);
     }
 
-    /** Returns the classpath of today's server without its own classes. */
-    private static String libraries() throws URISyntaxException {
-        List<Path> own = List.of(location(Namespace.class), location(Main.class));
-        return Arrays.stream(ServerBuild.current().classpath().split(File.pathSeparator))
-                .filter(entry -> !own.contains(Path.of(entry).toAbsolutePath()))
-                .collect(joining(File.pathSeparator));
-    }
-
-    private static Path location(Class<?> type) throws URISyntaxException {
-        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    /**
+     * Lets Maven fetch the libraries of the release without building it, and returns their
+     * classpath.
+     */
+    private static String libraries(Path sources) throws IOException, InterruptedException {
+        Files.createDirectories(sources.resolve("core/target/classes"));
+        assertThat(
+                        run(
+                                "../.mvn/run",
+                                "-q",
+                                "-f",
+                                sources.resolve("pom.xml").toString(),
+                                "-pl",
+                                "core,server",
+                                "-Dspotless.check.skip",
+                                "-Dcheckstyle.skip",
+                                "-Denforcer.skip",
+                                "-Dmaven.main.skip",
+                                "-Dmaven.resources.skip",
+                                "-DincludeScope=runtime",
+                                "-Dmdep.outputFile=target/libraries",
+                                "compile",
+                                "dependency:build-classpath"))
+                .isZero();
+        return Files.readString(sources.resolve("server/target/libraries")).strip();
     }
 
     private static int run(String... command) throws IOException, InterruptedException {
-        return run(Arrays.stream(command));
-    }
-
-    private static int run(Stream<String> command) throws IOException, InterruptedException {
-        return new ProcessBuilder(command.toList()).inheritIO().start().waitFor();
+        return new ProcessBuilder(command).inheritIO().start().waitFor();
     }
 }

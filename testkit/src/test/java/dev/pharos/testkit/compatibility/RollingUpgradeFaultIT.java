@@ -96,41 +96,34 @@ final class RollingUpgradeFaultIT {
                 .contains("create the first administrator nacos");
     }
 
+    /**
+     * Commands that the last release cannot read are refused. A change of metadata uses a command
+     * that it can read.
+     */
     private static void assertNewCommandsWait(NodeProcess node) {
         String token = DataFolder.operatorToken(node.folder().resolve("data")).orElseThrow();
-        String[] all = {
-            "accessToken",
-            token,
-            "namespaceId",
-            "public",
-            "groupName",
-            "g",
-            "dataId",
-            "d",
-            "content",
-            "x",
-            "percent",
-            "5",
-            "name",
-            "n",
-            "url",
-            "https://receiver.invalid/"
-        };
         try (Curl curl = new Curl(node.address())) {
-            for (String call :
-                    List.of("PUT /namespace/protection", "PUT /config/gray", "POST /webhook")) {
-                String[] parts = call.split(" ", 2);
-                Awaitility.await(call)
-                        .untilAsserted(
-                                () ->
-                                        assertThat(
-                                                        curl.send(
-                                                                        parts[0],
-                                                                        "/v3/admin/ops" + parts[1],
-                                                                        all)
-                                                                .body())
-                                                .contains("runs an earlier release"));
-            }
+            String path = "/v3/admin/ops/namespace/syntax-check";
+            String[] form = {"accessToken", token, "namespaceId", "public"};
+            Awaitility.await(path)
+                    .until(
+                            () ->
+                                    curl.send("PUT", path, form)
+                                            .body()
+                                            .contains("runs an earlier release"));
+            assertThat(
+                            curl.ask(
+                                    "PUT",
+                                    "/v3/admin/cs/config/metadata",
+                                    "accessToken",
+                                    token,
+                                    "groupName",
+                                    "g",
+                                    "dataId",
+                                    "round-0-node-0",
+                                    "desc",
+                                    "changed"))
+                    .contains("success");
         }
     }
 

@@ -20,6 +20,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that the data folders, backups and databases of earlier releases open whole. The files were
@@ -29,10 +31,8 @@ import org.junit.jupiter.api.Test;
 final class StoredDataTest {
     private static final Path STORED = Path.of("src", "test", "resources", "compatibility");
     private static final Path FORMAT_1 = STORED.resolve("format-1").toAbsolutePath();
-    private static final Path EMBEDDED_2 = STORED.resolve("format-2/embedded").toAbsolutePath();
-    private static final Path MYSQL_2 = STORED.resolve("format-2/mysql").toAbsolutePath();
 
-    /** Password of all users in format 2. */
+    /** Password of all users from format 2 on. */
     private static final String PASSWORD = "Kept-password-1";
 
     /** Would change the health that was recorded. */
@@ -62,43 +62,65 @@ final class StoredDataTest {
         }
     }
 
-    @Test
-    void opensADataFolderAndBackupsOfFormat2() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void opensADataFolderAndBackups(int format) throws Exception {
+        Path embedded = stored(format, "embedded");
         try (NodeProcess node =
-                NodeProcess.start(NODES.resolve("embedded-2"), WITH_LOGIN, NO_CHECKS)) {
-            unpack(EMBEDDED_2, node);
-            assertResponses(EMBEDDED_2, node, _ -> true);
-            restore(EMBEDDED_2, node);
-            assertResponses(EMBEDDED_2, node, _ -> true);
-            restore(MYSQL_2, node);
-            assertResponses(MYSQL_2, node, _ -> true);
+                NodeProcess.start(
+                        NODES.resolve("embedded-" + format),
+                        flags(format).toArray(String[]::new))) {
+            unpack(embedded, node);
+            assertResponses(embedded, node, _ -> true);
+            restore(embedded, node);
+            assertResponses(embedded, node, _ -> true);
+            restore(stored(format, "mysql"), node);
+            assertResponses(stored(format, "mysql"), node, _ -> true);
         }
     }
 
-    @Test
-    void opensADatabaseOfFormat2() throws Exception {
-        try (MariaDb server = MariaDb.start(NODES.resolve("database-2"))) {
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void opensADatabase(int format) throws Exception {
+        Path mysql = stored(format, "mysql");
+        try (MariaDb server = MariaDb.start(NODES.resolve("database-" + format))) {
             NacosDatabase.create(server);
             String[] flags =
-                    Stream.concat(
-                                    Stream.of(WITH_LOGIN, NO_CHECKS),
-                                    Stream.of(NacosDatabase.flags(server)))
+                    Stream.concat(flags(format), Stream.of(NacosDatabase.flags(server)))
                             .toArray(String[]::new);
-            try (NodeProcess node = NodeProcess.start(NODES.resolve("mysql-2"), flags)) {
+            try (NodeProcess node = NodeProcess.start(NODES.resolve("mysql-" + format), flags)) {
                 node.stop();
                 // The first line is for MariaDB's own client.
-                String dump = Files.readString(MYSQL_2.resolve("database.sql"));
+                String dump = Files.readString(mysql.resolve("database.sql"));
                 server.run("nacos", dump.substring(dump.indexOf('\n')));
-                unpack(MYSQL_2, node);
-                assertResponses(MYSQL_2, node, _ -> true);
-                restore(MYSQL_2, node);
-                assertResponses(MYSQL_2, node, _ -> true);
+                unpack(mysql, node);
+                assertResponses(mysql, node, _ -> true);
+                restore(mysql, node);
+                assertResponses(mysql, node, _ -> true);
                 node.stop();
                 NacosDatabase.create(server);
-                restore(MYSQL_2, node);
-                assertResponses(MYSQL_2, node, _ -> true);
+                restore(mysql, node);
+                assertResponses(mysql, node, _ -> true);
             }
         }
+    }
+
+    private static Path stored(int format, String name) {
+        return STORED.resolve("format-" + format).resolve(name).toAbsolutePath();
+    }
+
+    /**
+     * Format 3 has encrypted contents and a webhook. No network is allowed for webhooks, so nothing
+     * is sent.
+     */
+    private static Stream<String> flags(int format) {
+        return format < 3
+                ? Stream.of(WITH_LOGIN, NO_CHECKS)
+                : Stream.of(
+                        WITH_LOGIN,
+                        NO_CHECKS,
+                        "--set=pharos.encryption.key-file=" + stored(format, "keys"),
+                        "--set=pharos.webhooks.allowed-networks=");
     }
 
     /** Starts the node again with the stored data folder. */
