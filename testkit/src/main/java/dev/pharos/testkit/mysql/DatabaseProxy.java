@@ -24,7 +24,7 @@ public final class DatabaseProxy implements AutoCloseable {
     private static final String COMMIT = ";COMMIT";
 
     private final ServerSocket listener;
-    private final int target;
+    private volatile int target;
     private final AtomicInteger cuts = new AtomicInteger();
     private final AtomicInteger mutes = new AtomicInteger();
     private volatile Duration delay = Duration.ZERO;
@@ -46,6 +46,11 @@ public final class DatabaseProxy implements AutoCloseable {
 
     public int port() {
         return listener.getLocalPort();
+    }
+
+    /** Sends new connections to another port, as a switch-over does. Open connections stay. */
+    public void switchTo(int port) {
+        target = port;
     }
 
     /** Sets the delay of the answers that arrive from now on. */

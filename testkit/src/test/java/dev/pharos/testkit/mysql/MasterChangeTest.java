@@ -6,18 +6,24 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.server.spi.Findings.Finding;
+import dev.pharos.server.storage.mysql.MysqlHistoryStore;
 import dev.pharos.server.storage.mysql.MysqlSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node with the addresses of a master and of its replica. */
+/** A node with the addresses of a master and of its replica, or with one address for both. */
 final class MasterChangeTest {
     private static final Duration SOON = Duration.ofMinutes(5);
+
+    private static final Duration PROMISED = Duration.ofSeconds(10);
 
     private MariaDb first;
     private MariaDb second;
@@ -110,6 +116,60 @@ final class MasterChangeTest {
             assertThat(second.rows("nacos", "SELECT content FROM config_info"))
                     .containsExactly(List.of("two"));
             assertThat(node.findings().now()).isEmpty();
+        }
+    }
+
+    private static MysqlSettings behind(DatabaseProxy proxy) {
+        String url = "jdbc:mysql://127.0.0.1:" + proxy.port() + "/nacos";
+        return new MysqlSettings(
+                List.of(new MysqlSettings.Database(url, NacosDatabase.OPERATOR, MariaDb.PASSWORD)),
+                Map.of(),
+                SOON,
+                4096,
+                64 << 20);
+    }
+
+    @Test
+    void writesToTheNewMasterBehindOneAddress() throws Exception {
+        try (DatabaseProxy proxy = DatabaseProxy.start(first.port());
+                StorageNode node = StorageNode.start(behind(proxy));
+                MysqlHistoryStore history = new MysqlHistoryStore(behind(proxy), fault -> fault)) {
+            node.log().lead(history);
+            publish(node, "a", "one");
+            assertThat(history.load(1)).isPresent();
+            awaitCopied("one");
+            second.run(sql("STOP SLAVE; SET GLOBAL read_only = 0"));
+            proxy.switchTo(second.port());
+            first.readOnly(true);
+
+            publish(node, "a", "two"); // is not refused
+
+            assertThat(second.rows("nacos", "SELECT content FROM config_info"))
+                    .containsExactly(List.of("two"));
+            assertThat(history.load(2)).isPresent();
+        }
+    }
+
+    /** The old master is read-only before the address leads elsewhere, or it stays writable. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void idleNodeReadsFromTheNewMasterBehindOneAddress(boolean isOldOneReadOnly) throws Exception {
+        try (DatabaseProxy proxy = DatabaseProxy.start(first.port());
+                StorageNode idle = StorageNode.start(behind(proxy))) {
+            publish(idle, "a", "one");
+            awaitCopied("one");
+            first.readOnly(isOldOneReadOnly);
+            await().until(() -> !isOldOneReadOnly || idle.log().refusal().isPresent());
+            second.run(sql("STOP SLAVE; SET GLOBAL read_only = 0"));
+            try (StorageNode other =
+                    StorageNode.start(StorageNode.settings(second, NacosDatabase.OPERATOR))) {
+                publish(other, "a", "two");
+            }
+
+            proxy.switchTo(second.port());
+
+            await().atMost(PROMISED).until(() -> idle.text("a").equals("two"));
+            await().until(() -> idle.log().refusal().isEmpty());
         }
     }
 

@@ -58,6 +58,11 @@ final class Connector {
         return addresses.size();
     }
 
+    /** Returns the position of the present address in the settings. */
+    int index() {
+        return current;
+    }
+
     boolean hasOthers() {
         return addresses.size() > 1;
     }

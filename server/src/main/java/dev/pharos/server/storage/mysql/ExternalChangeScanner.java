@@ -45,7 +45,7 @@ final class ExternalChangeScanner implements AutoCloseable {
     private final ConfigReplica replica;
     private final ChangeLog changes;
     private volatile Optional<Session> session = Optional.empty();
-    private String place = "";
+    private volatile boolean isSessionOutdated;
 
     /** Items that the last scan did not find in the tables. */
     private Set<TableComparison.Item> missing = Set.of();
@@ -81,6 +81,11 @@ final class ExternalChangeScanner implements AutoCloseable {
                 });
     }
 
+    /** Makes the next scan open a new connection, as the log has done. Thread: any. */
+    void reconnect() {
+        isSessionOutdated = true;
+    }
+
     /** Scans once, unless another node does the scans. */
     synchronized void scan() {
         try {
@@ -103,11 +108,11 @@ final class ExternalChangeScanner implements AutoCloseable {
 
     /** Takes the lock that one node holds for as long as it is connected. */
     private boolean lead() throws SQLException {
-        if (session.isPresent() && place.equals(connector.place())) {
+        if (session.isPresent() && !isSessionOutdated) {
             return true;
         }
         end(); // a former master may lack changes
-        place = connector.place();
+        isSessionOutdated = false;
         Session next = connector.open(() -> {});
         session = Optional.of(next);
         next.update("SET SESSION wait_timeout = 60");

@@ -8,9 +8,9 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.ConfigHistoryStore;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class MysqlHistoryStore implements ConfigHistoryStore {
     private final MysqlSettings settings;
     private final UnaryOperator<Fault> named;
-    private final Map<Integer, HikariDataSource> pools = new HashMap<>();
+    private final Map<Integer, HikariDataSource> pools = new ConcurrentHashMap<>();
     private volatile int current;
     private @Nullable HistoryTable table;
 
@@ -86,6 +86,14 @@ public final class MysqlHistoryStore implements ConfigHistoryStore {
                 }
             }
         }
+    }
+
+    /**
+     * Uses new connections to this address from now on: the old ones may lead to a former master.
+     */
+    void reconnect(int address) {
+        current = address;
+        pools.values().forEach(pool -> pool.getHikariPoolMXBean().softEvictConnections());
     }
 
     private synchronized HikariDataSource pool(int address) {

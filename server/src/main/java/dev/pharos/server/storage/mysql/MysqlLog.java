@@ -35,6 +35,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntConsumer;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -85,6 +86,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
     private final ChangeLog changes;
     private final ReloadGuard guard;
     private final ClusterStoreCheck storeCheck;
+    private final SwitchOverWatch switchOver;
     private final ChangeApplier applier;
     private final DatabaseRecovery recovery;
     private final GroupWriter writer;
@@ -102,6 +104,14 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
 
     /** Number of hints whose changes have been read. */
     private volatile long hintsFollowed;
+
+    private volatile IntConsumer connectionListener = _ -> {};
+
+    /** Whether the server of the present connection has taken a write. */
+    private boolean hasWritten;
+
+    /** Whether that server has become read-only since. */
+    private boolean isDemoted;
 
     private volatile boolean closed;
 
@@ -143,6 +153,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
                         guard,
                         this);
         this.storeCheck = new ClusterStoreCheck(runtime, dependencies.cluster(), changes, guard);
+        this.switchOver = new SwitchOverWatch(runtime, connector);
         this.writer = new GroupWriter(applier, changes, status);
         this.scanner =
                 new ExternalChangeScanner(runtime, writable, this, dependencies.replica(), changes);
@@ -187,6 +198,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         // switches of threads.
         runtime.loop("database").execute(log::run);
         log.watch();
+        log.switchOver.start();
         return log;
     }
 
@@ -217,6 +229,11 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
                     signal.release();
                 });
         hints = Optional.of(with);
+    }
+
+    /** Makes the store of former versions follow this log to another server from now on. */
+    public void lead(MysqlHistoryStore history) {
+        connectionListener = history::reconnect;
     }
 
     /** Returns the accounts in the tables of a Nacos. */
@@ -319,6 +336,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
     public void close() {
         closed = true;
         findingWatch.close();
+        switchOver.close();
         scanner.close();
         purger.close();
         signal.release();
@@ -372,8 +390,11 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
                 open(session);
                 reasons.clear();
                 failures = 0;
-                while (!closed) {
+                while (!closed && !isDemoted && !switchOver.hasSwitched()) {
                     cycle(session);
+                }
+                if (!closed) {
+                    continue; // a new connection may lead to the new master
                 }
                 write(session, queue.take()); // what was submitted before the end
             } catch (SQLException e) {
@@ -388,6 +409,8 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
                 if (!(reasons.put(connector.place(), e) instanceof RuntimeException)) {
                     LOG.error("the tables cannot be used", e);
                 }
+            } finally {
+                switchOver.disconnected();
             }
             connector.next();
             failures++;
@@ -440,6 +463,9 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
     }
 
     private void open(Session session) throws SQLException, IOException {
+        hasWritten = false;
+        isDemoted = false;
+        switchOver.connected(session);
         TableColumns columns = TableColumns.read(session);
         if (columns.lack().isEmpty()) {
             storeCheck.require(session, columns);
@@ -447,10 +473,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         requireTables(session, columns);
         SchemaMigrations.create(session, columns);
         session.commit();
-        if (connector.hasOthers()
-                && (applier.isCurrent()
-                        || changes.end(session).revision()
-                                < applier.served().counters().revision())) {
+        if ((connector.hasOthers() && applier.isCurrent()) || isBehind(session)) {
             changes.probe(session); // a replica may be behind, and must not replace the state
             session.rollback();
         }
@@ -462,7 +485,14 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         queue.putBack(writer.open(session));
         status.begins(); // reading the tables may have taken long
         write(session, List.of());
+        scanner.reconnect();
+        connectionListener.accept(connector.index());
         opened.complete(null);
+    }
+
+    /** Returns whether the database lacks changes that this node serves. */
+    private boolean isBehind(Session session) throws SQLException {
+        return changes.end(session).revision() < applier.served().counters().revision();
     }
 
     /**
@@ -524,6 +554,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
             } else {
                 return;
             }
+            hasWritten = true;
             writable.follow(connector);
             status.works(connector.place());
         } catch (SQLException e) {
@@ -535,6 +566,11 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
             if (SqlFailures.isReadOnly(e) && connector.hasOthers()) {
                 queue.putBack(writer.takeBack());
                 throw e;
+            }
+            if (SqlFailures.isReadOnly(e) && hasWritten) {
+                queue.putBack(writer.takeBack());
+                isDemoted = true;
+                return;
             }
             applier.follow(session);
             Fault fault =
