@@ -71,6 +71,7 @@ final class NodeRunner implements AutoCloseable {
             Findings findings = new FindingRegistry();
             OpenFileLimit.ofThisProcess().finding().ifPresent(findings::report);
             new TlsPorts(settings).reportPlainText(findings);
+            loaded.findings().forEach(findings::report);
             StoreGuard store = new StoreGuard(loaded, folder, findings);
             StoreMark lastStore = lastStore(loaded, folder);
             LoadedSettings decided = store.decide();

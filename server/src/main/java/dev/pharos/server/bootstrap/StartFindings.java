@@ -106,6 +106,7 @@ public final class StartFindings {
         if (!settings.of(SettingKeys.STANDALONE)) {
             ofSettings(() -> checkList(settings));
         }
+        all.addAll(loaded.findings());
         StoreGuard.check(loaded, folder).ifPresent(all::add);
         if (loaded.store() instanceof StoreChoice.Chosen) {
             ofSettings(() -> MysqlStorage.settings(loaded));

@@ -6,10 +6,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Settings of an external database, with the names that Nacos has for them. They are numbered, so
@@ -25,8 +28,18 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
     private static final String USER = "db.user";
     private static final String PASSWORD = "db.password";
     private static final String POOL = "db.pool.config.";
+    private static final String USUAL_PLATFORM = "spring.sql.init.platform";
+    private static final String DIALECT = "nacos.plugin.datasource-dialect.type";
+
+    /** Names that choose the kind of database. The first one that is set counts. */
     private static final List<String> PLATFORM =
-            List.of("spring.sql.init.platform", "spring.datasource.platform");
+            List.of(DIALECT, USUAL_PLATFORM, "spring.datasource.platform");
+
+    /** Nacos 3.3 puts this before {@code db.}. Source: its DatasourceConfigResolver. */
+    private static final String RENAMED = "nacos.plugin.datasource.";
+
+    private static final Pattern KNOWN =
+            Pattern.compile("db\\.(num|(url|user|password)(\\.[0-9]+)?|pool\\.config\\..+)");
     private static final String EMBEDDED = "embeddedstorage";
     private static final String NO_OTHER =
             "; Pharos does not support PostgreSQL or other databases";
@@ -51,11 +64,15 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         pool = Map.copyOf(pool);
     }
 
-    /** Values by their names in lower case with dots, and the properties of the pool. */
+    /**
+     * Values by their names in lower case with dots, and the properties of the pool. A name of
+     * Nacos 3.3 wins over the older one, whichever source has it.
+     */
     private record Values(Map<String, String> all, Map<String, String> pool) {
         static Values of(List<SettingSource> sources, Placeholders placeholders) {
             Map<String, String> all = new TreeMap<>();
             Map<String, String> pool = new TreeMap<>(POOL_NAMES);
+            Map<String, String> renamedPool = new TreeMap<>(POOL_NAMES);
             for (SettingSource source : sources) {
                 for (SettingSource.Entry entry : source.entries()) {
                     String name = plain(entry.name());
@@ -65,33 +82,59 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                             value.isEmpty() || (PLATFORM.contains(name) && value.equals("\"\""));
                     if (name.startsWith(POOL)) {
                         pool.put(entry.name().substring(POOL.length()), value);
+                    } else if (name.startsWith(RENAMED + POOL)) {
+                        renamedPool.put(entry.name().substring((RENAMED + POOL).length()), value);
                     } else if (!isEmpty && isNamed(name)) {
                         all.put(isStorageChoice(name) ? EMBEDDED : name, value);
                     }
                 }
             }
+            pool.putAll(renamedPool);
             return new Values(all, pool);
         }
 
         String of(String name) {
-            return all.getOrDefault(name, "");
+            return first(RENAMED + name, name);
+        }
+
+        String url(int number) {
+            return number == 0
+                    ? first(RENAMED + URL + 0, RENAMED + "db.url", URL + 0)
+                    : of(URL + number);
+        }
+
+        private String first(String... names) {
+            return Stream.of(names).map(all::get).filter(Objects::nonNull).findFirst().orElse("");
         }
 
         /** Returns the value for one address, or else the one for all. */
         String of(String name, int number) {
-            String own = of(name + "." + number);
-            String shared = of(name);
-            return !own.isEmpty() ? own : !shared.isEmpty() ? shared : of(name + ".0");
+            String own = name + "." + number;
+            return first(
+                    RENAMED + own, RENAMED + name, RENAMED + name + ".0", own, name, name + ".0");
         }
     }
 
     /** Returns whether a name belongs to the settings of a database. */
     static boolean isNamed(String written) {
         String name = plain(written);
-        return name.startsWith("db.")
+        return (KNOWN.matcher(olderName(name)).matches() && !name.equals("db.url"))
                 || PLATFORM.contains(name)
                 || isStorageChoice(written)
                 || ImageDatabase.isVariable(written);
+    }
+
+    /** Returns whether {@code other} is the name of Nacos 3.3 for the setting {@code written}. */
+    static boolean isOverriddenBy(String written, String other) {
+        return !SettingNames.isRenamed(written)
+                && SettingNames.isRenamed(other)
+                && (PLATFORM.contains(plain(written))
+                        ? plain(other).equals(DIALECT)
+                        : plain(other).equals(RENAMED + plain(written)));
+    }
+
+    private static String olderName(String name) {
+        return name.startsWith(RENAMED) ? name.substring(RENAMED.length()) : name;
     }
 
     /** Returns whether a name chooses between the data folder and a database. */
@@ -101,14 +144,15 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
 
     /** Returns whether the sources have an address of their own, beside variables of the image. */
     static boolean hasAddress(List<SettingSource> sources, Placeholders placeholders) {
-        return !Values.of(sources, placeholders).of(URL + 0).isEmpty();
+        return !Values.of(sources, placeholders).url(0).isEmpty();
     }
 
     private static String plain(String written) {
         return written.toLowerCase(Locale.ROOT)
                 .replace('_', '.')
                 .replace('[', '.')
-                .replace("]", "");
+                .replace("]", "")
+                .replaceFirst("^nacos.plugin.datasource.?dialect.type$", DIALECT);
     }
 
     /**
@@ -147,7 +191,7 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
     private static StoreChoice withoutPlatform(
             Values values, ImageDatabase image, boolean isStandalone, List<String> notes)
             throws SettingException {
-        String url = values.of(URL + 0);
+        String url = values.url(0);
         // Files of Nacos' container image have an address whose variables may not be set.
         boolean hasUrl = !url.isEmpty() && Placeholders.in(url).findFirst().isEmpty();
         if (hasUrl && !isStandalone && !values.of(COUNT).isEmpty()) {
@@ -176,7 +220,7 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                     URL
                             + "0 is not used: a standalone node keeps its configurations in the"
                             + " data folder, unless "
-                            + PLATFORM.getFirst()
+                            + USUAL_PLATFORM
                             + "=mysql is set");
         }
         return new StoreChoice.DataFolder(false);
@@ -184,7 +228,7 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
 
     private static DatabaseSettings of(Values values, ImageDatabase image, List<String> notes)
             throws SettingException {
-        if (values.of(URL + 0).isEmpty() && image.isMeant()) {
+        if (values.url(0).isEmpty() && image.isMeant()) {
             return ofImage(values, image);
         }
         int count = count(values);
@@ -232,7 +276,7 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
 
     private static Address address(Values values, int number) throws SettingException {
         String name = URL + number;
-        String url = values.of(name);
+        String url = values.url(number);
         if (url.isEmpty() || Placeholders.in(url).findFirst().isPresent()) {
             throw new SettingException(
                     name
@@ -246,8 +290,8 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
 
     private static Set<String> unused(Set<String> names, int count) {
         Set<String> unused = new TreeSet<>(names);
-        unused.removeIf(name -> !name.matches("db[.]url[.][0-9]+"));
-        unused.removeIf(name -> Integer.parseInt(name.substring(URL.length())) < count);
+        unused.removeIf(name -> !olderName(name).matches("db[.]url[.][0-9]{1,9}"));
+        unused.removeIf(name -> Integer.parseInt(olderName(name).substring(URL.length())) < count);
         return unused;
     }
 }

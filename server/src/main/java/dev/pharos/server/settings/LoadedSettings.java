@@ -1,7 +1,11 @@
 package dev.pharos.server.settings;
 
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.Findings.Finding;
 import dev.pharos.server.text.LookalikeCharacters;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +23,7 @@ import java.util.regex.Pattern;
  *     were read
  * @param notes warnings about requested features that are missing, one line each
  * @param ignored other entries without effect, in alphabetical order
+ * @param suspicious those of {@code ignored} that look like settings of the database or of logins
  * @param store where the configurations are to be
  */
 public record LoadedSettings(
@@ -26,6 +31,7 @@ public record LoadedSettings(
         List<GivenSetting> givenSettings,
         List<String> notes,
         List<String> ignored,
+        List<String> suspicious,
         StoreChoice store) {
     /**
      * System property with the folder that contains {@code conf}, {@code data} and {@code logs}. It
@@ -57,18 +63,19 @@ public record LoadedSettings(
         givenSettings = List.copyOf(givenSettings);
         notes = List.copyOf(notes);
         ignored = List.copyOf(ignored);
+        suspicious = List.copyOf(suspicious);
     }
 
     /** Returns these with other settings and additional notes. */
     public LoadedSettings with(Settings changed, List<String> further) {
         List<String> all = new ArrayList<>(notes);
         all.addAll(further);
-        return new LoadedSettings(changed, givenSettings, all, ignored, store);
+        return new LoadedSettings(changed, givenSettings, all, ignored, suspicious, store);
     }
 
     /** Returns these with another store. */
     public LoadedSettings with(StoreChoice other) {
-        return new LoadedSettings(settings, givenSettings, notes, ignored, other);
+        return new LoadedSettings(settings, givenSettings, notes, ignored, suspicious, other);
     }
 
     /** Returns the external database for configurations; absent: they are in the data folder. */
@@ -84,6 +91,11 @@ public record LoadedSettings(
 
         String place() {
             return source.place(entry);
+        }
+
+        GivenSetting overriddenBy(Found other, String key) {
+            return GivenSetting.ignored(
+                    key, source, entry, other.name() + " overrides it, " + other.place());
         }
 
         /**
@@ -161,14 +173,40 @@ public record LoadedSettings(
                         found ->
                                 givenSettings.add(
                                         isOfDatabase.test(found.name())
-                                                ? GivenSetting.ofDatabase(
-                                                        found.source(), found.entry())
+                                                ? ofDatabase(found, unknown.values(), placeholders)
                                                 : GivenSetting.ignored(
                                                         "",
                                                         found.source(),
                                                         found.entry(),
                                                         NO_EFFECT)));
-        return new LoadedSettings(settings, givenSettings, notes, List.copyOf(ignored), store);
+        List<String> suspicious =
+                ignored.stream()
+                        .filter(
+                                name ->
+                                        SuspiciousNames.includes(
+                                                name,
+                                                placeholders.fill(raw.getOrDefault(name, ""))))
+                        .toList();
+        return new LoadedSettings(
+                settings, givenSettings, notes, List.copyOf(ignored), suspicious, store);
+    }
+
+    private static GivenSetting ofDatabase(
+            Found found, Collection<Found> all, Placeholders placeholders) {
+        return all.stream()
+                .filter(other -> DatabaseSettings.isOverriddenBy(found.name(), other.name()))
+                .filter(other -> !placeholders.fill(other.entry().value()).isBlank())
+                .findFirst()
+                .map(other -> found.overriddenBy(other, found.name()))
+                .orElseGet(() -> GivenSetting.ofDatabase(found.source(), found.entry()));
+    }
+
+    /**
+     * Returns a finding for each unknown key that looks like a setting of the database or of
+     * logins.
+     */
+    public List<Finding> findings() {
+        return suspicious.stream().map(name -> FindingKind.SETTING_UNKNOWN.at(name)).toList();
     }
 
     /**
@@ -263,15 +301,17 @@ public record LoadedSettings(
         for (var each : set.entrySet()) {
             SettingKey<?> key = each.getKey();
             Optional<Found> last = Optional.empty();
-            for (Found found : each.getValue().reversed()) {
+            // As in Nacos 3.3, its name wins over an older one in any source.
+            List<Found> weakestFirst =
+                    each.getValue().stream()
+                            .sorted(Comparator.comparing(one -> SettingNames.isRenamed(one.name())))
+                            .toList();
+            for (Found found : weakestFirst.reversed()) {
                 if (last.isPresent() && found.source().kind() == SettingSource.Kind.SCRIPT) {
                     continue; // defaults of the start scripts are meant to be overridden
                 }
                 if (last.isPresent()) {
-                    String reason = last.get().name() + " overrides it, " + last.get().place();
-                    givenSettings.add(
-                            GivenSetting.ignored(
-                                    key.name(), found.source(), found.entry(), reason));
+                    givenSettings.add(found.overriddenBy(last.get(), key.name()));
                     continue;
                 }
                 String value = filled(key, found, placeholders);

@@ -215,7 +215,8 @@ public final class SettingKeys {
                             "Key that signs access tokens, the same on all nodes: at least 32 bytes"
                                     + " in Base64. When empty, the cluster generates one.",
                             "nacos.core.auth.default.token.secret.key",
-                            "nacos.auth.token");
+                            "nacos.auth.token",
+                            "nacos.plugin.auth.nacos.token.secret.key");
     public static final SettingKey<Duration> TOKEN_LIFE =
             ACCOUNTS.shared(EQUAL)
                     .duration(
@@ -224,7 +225,8 @@ public final class SettingKeys {
                             "60s..365d",
                             "Time after which an access token expires. Clients renew it before.",
                             "nacos.core.auth.default.token.expire.seconds",
-                            "nacos.auth.token.expire.seconds");
+                            "nacos.auth.token.expire.seconds",
+                            "nacos.plugin.auth.nacos.token.expire.seconds");
     public static final SettingKey<String> IDENTITY_KEY =
             ACCOUNTS.shared(GUARD)
                     .text(
@@ -253,7 +255,8 @@ public final class SettingKeys {
                             ANY,
                             "With ldap, the users of a directory can log in, beside the local"
                                     + " accounts.",
-                            "nacos.auth.system.type");
+                            "nacos.auth.system.type",
+                            "nacos.plugin.auth.type");
     public static final SettingKey<String> LDAP_URL =
             LDAP.shared(EQUAL)
                     .text(
@@ -261,26 +264,30 @@ public final class SettingKeys {
                             "ldap://localhost:389",
                             ANY,
                             "Server, with ldap:// or ldaps://. Several, with blanks between them,"
-                                    + " are tried in their order.");
+                                    + " are tried in their order.",
+                            "nacos.plugin.auth.ldap.url");
     public static final SettingKey<String> LDAP_BASE =
             LDAP.shared(GUARD)
                     .text(
                             "nacos.core.auth.ldap.basedc",
                             "dc=example,dc=org",
                             ANY_OR_EMPTY,
-                            "Entry below which users are searched.");
+                            "Entry below which users are searched.",
+                            "nacos.plugin.auth.ldap.base-dn");
     public static final SettingKey<String> LDAP_BIND_DN =
             LDAP.text(
                     "nacos.core.auth.ldap.userDn",
                     "cn=admin,dc=example,dc=org",
                     ANY_OR_EMPTY,
-                    "Account that searches users and groups. When empty, searches are anonymous.");
+                    "Account that searches users and groups. When empty, searches are anonymous.",
+                    "nacos.plugin.auth.ldap.user-dn");
     public static final SettingKey<String> LDAP_BIND_PASSWORD =
             LDAP.text(
                     "nacos.core.auth.ldap.password",
                     "password",
                     SECRET,
-                    "Password of that account.");
+                    "Password of that account.",
+                    "nacos.plugin.auth.ldap.password");
     public static final SettingKey<String> LDAP_NAME_ATTRIBUTE =
             LDAP.shared(GUARD)
                     .text(
@@ -288,20 +295,23 @@ public final class SettingKeys {
                             "uid",
                             ANY,
                             "Attribute with the name that users type; sAMAccountName in Active"
-                                    + " Directory.");
+                                    + " Directory.",
+                            "nacos.plugin.auth.ldap.filter-prefix");
     public static final SettingKey<Boolean> LDAP_CASE_SENSITIVE =
             LDAP.shared(EQUAL)
                     .flag(
                             "nacos.core.auth.ldap.case.sensitive",
                             true,
                             "With false, a typed name counts in lower case, and so do new"
-                                    + " accounts.");
+                                    + " accounts.",
+                            "nacos.plugin.auth.ldap.case-sensitive");
     public static final SettingKey<Duration> LDAP_TIMEOUT =
             LDAP.duration(
                     "nacos.core.auth.ldap.timeout",
                     "3000ms",
                     "1ms..10m",
-                    "Longest wait for a connection to a server, and for each of its answers.");
+                    "Longest wait for a connection to a server, and for each of its answers.",
+                    "nacos.plugin.auth.ldap.timeout");
     public static final SettingKey<String> LDAP_ROLES =
             LDAP.shared(GUARD)
                     .text(

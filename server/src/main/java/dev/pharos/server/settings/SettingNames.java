@@ -93,6 +93,11 @@ final class SettingNames {
                 });
     }
 
+    /** Returns whether a name has the spelling of Nacos 3.3, which wins over the older one. */
+    static boolean isRenamed(String written) {
+        return withoutSeparators(written).startsWith("nacosplugin");
+    }
+
     /** Returns whether Nacos has this setting, judged by its prefix. */
     boolean isOfNacos(String written, SettingSource.Kind kind) {
         return switch (kind) {
@@ -100,6 +105,7 @@ final class SettingNames {
                     NACOS.stream().anyMatch(written::startsWith) || NACOS_WHOLE.contains(written);
             case ENVIRONMENT ->
                     IMAGE.stream().anyMatch(written::startsWith)
+                            || written.startsWith("NACOS_PLUGIN_")
                             || ImageDatabase.isVariable(written);
         };
     }

@@ -24,7 +24,6 @@ record UnsupportedFeatures(Placeholders placeholders) {
                     new Switch(LOGIN_TYPE, "oidc", "OIDC; " + OWN_ACCOUNTS),
                     new Switch(LOGIN_TYPE, "(?!(nacos|ldap|oidc)$).+", "plugins; " + OWN_ACCOUNTS),
                     new Switch("nacoscoreconfigplugin.+enabled", "true", "plugins"),
-                    new Switch("nacosplugindatasourcedialecttype", "postgres.*", "PostgreSQL"),
                     new Switch(
                             "nacos(istiomcpserver|extensionnamingistio)enabled", "true", "Istio"),
                     new Switch("nacosnamingdnsforwardenabled", "true", "DNS forwarding"),

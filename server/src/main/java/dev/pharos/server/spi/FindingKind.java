@@ -598,6 +598,14 @@ public enum FindingKind {
                 + " overwrite --apply` 导入每个 zip 文件，文件名以 ID 开头。子目录 gray 中是灰度版本，需要手动重新发布。此提示一天后消失"),
 
     // The node and its machine.
+    SETTING_UNKNOWN(
+            "setting-unknown",
+            "{place} looks like a setting of the database or of logins, but Pharos does not know"
+                    + " it, so it has no effect",
+            "{place} 看起来是数据库或登录的设置，但 Pharos 不认识它，因此它不起作用",
+            "correct its name or remove it, and restart this node; docs/settings.md lists all"
+                    + " settings",
+            "请修正其名称或将其删除，然后重启本节点；docs/settings.md 列出了所有设置"),
     SETTING_DIFFERS(
             "setting-differs",
             "{place} must be equal on all members, but it has {values}",

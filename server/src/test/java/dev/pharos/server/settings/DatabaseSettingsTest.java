@@ -55,6 +55,57 @@ final class DatabaseSettingsTest {
     }
 
     @Test
+    void prefersTheNamesOfNacos33() throws SettingException {
+        LoadedSettings loaded =
+                read(
+                        Map.of(
+                                "spring.sql.init.platform", "derby",
+                                "db.url.0", "jdbc:mysql://old/nacos",
+                                "db.user.0", "old",
+                                "db.password", "kept",
+                                "db.pool.config.maximumPoolSize", "1"),
+                        "nacos.plugin.datasource-dialect.type",
+                        "mysql",
+                        "nacos.plugin.datasource.db.url[0]",
+                        URL,
+                        "nacos.plugin.datasource.db.user",
+                        "new",
+                        "nacos.plugin.datasource.db.pool.config.maximum-pool-size",
+                        "7");
+
+        DatabaseSettings database = loaded.database().orElseThrow();
+        assertThat(database.addresses()).containsExactly(new Address(URL, "new", "kept"));
+        assertThat(database.pool().values()).containsExactly("7");
+        assertThat(loaded.ignored()).isEmpty();
+        assertThat(loaded.givenSettings())
+                .filteredOn(given -> !given.isEffective())
+                .extracting(GivenSetting::name)
+                .contains("db.url.0", "spring.sql.init.platform");
+    }
+
+    @Test
+    void readsTheNamesOfNacos33FromTheEnvironment() throws SettingException {
+        Map<String, String> variables =
+                Map.of(
+                        "NACOS_PLUGIN_DATASOURCE_DIALECT_TYPE",
+                        "mysql",
+                        "NACOS_PLUGIN_DATASOURCE_DB_URL_0",
+                        URL);
+        LoadedSettings loaded =
+                LoadedSettings.of(List.of(new SettingSource("here", variables, Kind.ENVIRONMENT)));
+
+        assertThat(loaded.database().orElseThrow().addresses())
+                .containsExactly(new Address(URL, "", ""));
+        assertThat(loaded.findings()).isEmpty();
+    }
+
+    @Test
+    void refusesAnotherDialect() throws SettingException {
+        assertThat(read(Map.of("nacos.plugin.datasource-dialect.type", "postgresql")).store())
+                .isInstanceOf(StoreChoice.Unusable.class);
+    }
+
+    @Test
     void choosesMysqlByThePlatform() throws SettingException {
         for (String name : List.of("spring.datasource.platform", "spring.sql.init.platform")) {
             LoadedSettings loaded =

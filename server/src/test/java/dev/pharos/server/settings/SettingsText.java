@@ -76,7 +76,12 @@ final class SettingsText {
 
             Other unknown names in a file, on the command line or beginning with `PHAROS_`, and
             settings of Nacos without effect here, are reported once in the log. All other
-            environment variables and JVM properties are ignored.
+            environment variables and JVM properties are ignored. An unknown name that looks like a
+            setting of the database or of logins is also the finding `setting-unknown`.
+
+            Nacos 3.3 has renamed the keys of the [database](#database) and of [logins](#other-names).
+            The new names begin with `nacos.plugin.`. If both names are set, the new one wins,
+            whichever source it is in.
             """;
 
     private static final String DATABASE =
@@ -102,6 +107,9 @@ final class SettingsText {
             | `db.pool.config.NAME` | Property of the connection pool (HikariCP), with which \
             former versions of configurations are read. Case and dashes do not count; the log \
             names unknown properties. |
+
+            Nacos 3.3 calls the platform `nacos.plugin.datasource-dialect.type`, and puts
+            `nacos.plugin.datasource.` before each `db.` key. These names work too.
 
             `db.url[0]` is the same as `db.url.0`. Without that address, the variables of Nacos'
             container image [name the database](mysql.md#starting), and choose it:
