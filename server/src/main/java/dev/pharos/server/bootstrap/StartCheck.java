@@ -145,6 +145,7 @@ public final class StartCheck {
                 .filter(seed -> ClusterRuntime.addresses(seed.address().host()).isEmpty())
                 .map(FindingKind.ENTRY_UNRESOLVED::at)
                 .forEach(all::add);
+        list.repetition().ifPresent(all::add);
         NodeAddress own = plan(settings).announced();
         if (list.dnsName().isEmpty() && PeerBinding.findEntry(list.seeds(), own).isEmpty()) {
             all.add(FindingKind.NODE_NOT_LISTED.at(list.source(), own));

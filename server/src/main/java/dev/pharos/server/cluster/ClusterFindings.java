@@ -44,6 +44,7 @@ record ClusterFindings(ClusterObservation observation) {
             all.add(FindingKind.NODE_DRAINING.at(observation.ownAddress()));
         }
         duplicate(observation.listedSeeds()).ifPresent(all::add);
+        observation.seedList().repetition().ifPresent(all::add);
         if (observation.isUnlisted()) {
             all.add(notListed());
         }

@@ -65,6 +65,9 @@ record ListCheck(
                     List.of(e.getMessage() + "; nodes keep their previous list"));
         }
         List<String> mistakes = new ArrayList<>();
+        for (List<String> entries : list.repeated()) {
+            mistakes.add(String.join(" and ", entries) + " are the same node; name it once");
+        }
         Map<NodeId, NodeAddress> staying = new TreeMap<>();
         List<NodeAddress> joining = new ArrayList<>();
         for (SeedNode seed : list.seeds().seeds()) {

@@ -1,6 +1,10 @@
 package dev.pharos.server.cluster;
 
+import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.Findings.Finding;
+import dev.pharos.server.spi.Phrase;
 import dev.pharos.server.spi.SeedNodes;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -11,9 +15,20 @@ import java.util.Optional;
  *     that it resolves to
  * @param problem why the current list cannot be read, in which case {@code seeds} are those read
  *     before
+ * @param repeated the entries, as they are written, of each node that is listed more than once
  */
 public record SeedList(
-        SeedNodes seeds, String source, Optional<DnsName> dnsName, Optional<String> problem) {
+        SeedNodes seeds,
+        String source,
+        Optional<DnsName> dnsName,
+        Optional<String> problem,
+        List<List<String>> repeated) {
+    /** Creates a list that names each node once. */
+    public SeedList(
+            SeedNodes seeds, String source, Optional<DnsName> dnsName, Optional<String> problem) {
+        this(seeds, source, dnsName, problem, List.of());
+    }
+
     /**
      * DNS name that stands for all nodes.
      *
@@ -34,7 +49,14 @@ public record SeedList(
     static final int MIN_DNS_ADDRESSES = 3;
 
     SeedList withProblem(String problem) {
-        return new SeedList(seeds, source, dnsName, Optional.of(problem));
+        return new SeedList(seeds, source, dnsName, Optional.of(problem), repeated);
+    }
+
+    /** Returns the finding of the first node that is listed more than once. */
+    public Optional<Finding> repetition() {
+        return repeated.stream()
+                .findFirst()
+                .map(entries -> FindingKind.NODE_LISTED_TWICE.at(source, Phrase.list(entries)));
     }
 
     /**

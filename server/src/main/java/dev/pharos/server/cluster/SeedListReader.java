@@ -31,11 +31,10 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
                     case SeedListWatcher.Location.InFile in -> in.file().toString();
                     case SeedListWatcher.Location.InKey in -> in.key();
                 };
+        String text = LookalikeCharacters.ascii(text());
         SeedNodes seeds;
         try {
-            seeds =
-                    SeedNodes.parse(
-                            LookalikeCharacters.ascii(text()), source, settings.standardPort());
+            seeds = SeedNodes.parse(text, source, settings.standardPort());
             if (seeds.seeds().stream().anyMatch(SeedNode::isLoopback)) {
                 requireUnmixed(seeds, source);
             }
@@ -46,7 +45,12 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
         SeedNode first = seeds.seeds().getFirst();
         return seeds.seeds().size() == 1 && first.isDnsName() && !isOnlyThisNode(first)
                 ? named(first, source)
-                : new SeedList(seeds, source, Optional.empty(), Optional.empty());
+                : new SeedList(
+                        seeds,
+                        source,
+                        Optional.empty(),
+                        Optional.empty(),
+                        SeedNodes.repeatedEntries(text, settings.standardPort()));
     }
 
     /**

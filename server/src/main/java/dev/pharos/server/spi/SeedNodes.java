@@ -4,6 +4,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
@@ -52,6 +53,21 @@ public record SeedNodes(List<SeedNode> seeds) {
             throw wrong(source, "", "at least one node, as HOST:PORT");
         }
         return new SeedNodes(new ArrayList<>(byAddress.values()));
+    }
+
+    /**
+     * Returns the entries, as they are written, of each node that a valid list names more than
+     * once. {@link #parse} merges them, so the cluster has fewer members than the list has entries.
+     */
+    public static List<List<String>> repeatedEntries(String text, int standardPort) {
+        Map<NodeAddress, List<String>> byAddress = new TreeMap<>();
+        for (String line : text.split("\\R", -1)) {
+            for (String word : words(line)) {
+                NodeAddress address = SeedNode.parse(word, "the list", standardPort).address();
+                byAddress.computeIfAbsent(address, _ -> new ArrayList<>()).add(word);
+            }
+        }
+        return byAddress.values().stream().filter(entries -> entries.size() > 1).toList();
     }
 
     /** Returns a list of one node. */
