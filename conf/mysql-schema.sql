@@ -149,12 +149,12 @@ CREATE TABLE users (
 CREATE TABLE roles (
   username varchar(50) NOT NULL,
   role varchar(50) NOT NULL,
-  UNIQUE KEY idx_user_role (username, role)
+  PRIMARY KEY (username, role)
 ) ENGINE=InnoDB ROW_FORMAT=DYNAMIC DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin;
 
 CREATE TABLE permissions (
   role varchar(50) NOT NULL,
   resource varchar(128) NOT NULL,
   action varchar(8) NOT NULL,
-  UNIQUE KEY uk_role_permission (role, resource, action)
+  PRIMARY KEY (role, resource, action)
 ) ENGINE=InnoDB ROW_FORMAT=DYNAMIC DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin;

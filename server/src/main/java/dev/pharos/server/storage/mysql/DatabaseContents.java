@@ -108,10 +108,19 @@ record DatabaseContents(MysqlLog log, Connector connector, ChangeLog changes, Lo
         }
     }
 
+    /** Reads with SHOW, because later versions of MySQL may drop the variable. */
+    private static boolean logsStatements(Session session) throws SQLException {
+        return session.query("SHOW VARIABLES LIKE 'binlog_format'", row -> row.text(2))
+                .contains("STATEMENT");
+    }
+
     private void run(Work work) {
         try (Session session = connector.open(() -> {})) {
             // Without locks on the gaps between rows, so that new history can be written meanwhile.
-            session.update("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
+            // InnoDB refuses writes at that level if the binary log has statements instead of rows.
+            if (!logsStatements(session)) {
+                session.update("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
+            }
             session.update("SET SESSION wait_timeout = 60");
             session.commit();
             work.in(session);

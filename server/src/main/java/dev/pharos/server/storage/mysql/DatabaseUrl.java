@@ -33,6 +33,9 @@ record DatabaseUrl(String url, Properties parameters, Optional<ZoneId> zone, Lis
 
     private static final String PREFIX = "jdbc:mysql://";
     private static final String PRESENT_PREFIX = "jdbc:mariadb://";
+    private static final Pattern SEVERAL_SERVERS =
+            Pattern.compile(
+                    "jdbc:(mysql|mariadb):(loadbalance|replication|sequential|failover)://");
     private static final Pattern LOCAL =
             Pattern.compile(PRESENT_PREFIX + "(localhost|127\\.[0-9.]+|\\[::1])?(:\\d+)?/.*");
 
@@ -95,6 +98,14 @@ record DatabaseUrl(String url, Properties parameters, Optional<ZoneId> zone, Lis
     /** Translates a URL. Fails: {@code IllegalArgumentException} if it is for no MySQL. */
     static DatabaseUrl of(String text) {
         String given = text.strip();
+        if (SEVERAL_SERVERS.matcher(given).lookingAt()) {
+            throw new IllegalArgumentException(
+                    given.replaceFirst("(?s)//.*", "//…")
+                            + " (expected: one URL that begins with "
+                            + PREFIX
+                            + " for each server, as db.url.0 and db.url.1 with db.num=2; the node"
+                            + " uses the server that takes writes)");
+        }
         if (!given.startsWith(PREFIX) && !given.startsWith(PRESENT_PREFIX)) {
             throw new IllegalArgumentException(
                     given + " (expected: a URL that begins with " + PREFIX + ")");

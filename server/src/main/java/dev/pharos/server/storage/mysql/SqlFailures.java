@@ -9,7 +9,6 @@ import javax.net.ssl.SSLException;
 
 /** Kinds of errors, by the numbers that MySQL and MariaDB share. */
 final class SqlFailures {
-    private static final int LOCK_WAIT = 1205;
     private static final int DEADLOCK = 1213;
     private static final int NO_SUCH_TABLE = 1146;
 
@@ -28,26 +27,27 @@ final class SqlFailures {
     /** A table, a column or the database is missing, or a table was replaced in the transaction. */
     private static final Set<Integer> OF_SCHEMA = Set.of(NO_SUCH_TABLE, 1046, 1049, 1054, 1412);
 
-    /** Lock held by others, read-only, disk full, table full, too many locks, being shut down. */
-    private static final Set<Integer> OF_SERVER =
-            Set.of(
-                    LOCK_WAIT,
-                    OPTION_PREVENTS,
-                    1792,
-                    1836,
-                    3100,
-                    1021,
-                    1114,
-                    1206,
-                    1053,
-                    1927,
-                    1142);
+    /**
+     * Classes of SQLSTATE that blame a value: a text that was cut, a wrong value, a broken
+     * constraint, and the refusal by a trigger.
+     */
+    private static final Set<String> ROW_STATES = Set.of("01", "22", "23", "45");
+
+    /**
+     * Errors of a value that have a general SQLSTATE: a row that is too large, characters that a
+     * column or its collation lacks, a column without a default, and a failed check.
+     */
+    private static final Set<Integer> OF_ROW =
+            Set.of(1118, 1267, 1270, 1271, 1300, 1364, 1366, 3819, 3854, 3988);
+
+    /** Group replication has rolled the transaction back at its commit. */
+    private static final int ROLLED_BACK_AT_COMMIT = 3101;
 
     private SqlFailures() {}
 
     /** Returns whether the whole transaction was rolled back, and may succeed if repeated. */
     static boolean isConflict(SQLException e) {
-        return Set.of(DEADLOCK, CHANGED).contains(e.getErrorCode());
+        return Set.of(DEADLOCK, CHANGED, ROLLED_BACK_AT_COMMIT).contains(e.getErrorCode());
     }
 
     /** Returns whether the whole server takes no writes, as a replica does. */
@@ -94,10 +94,31 @@ final class SqlFailures {
 
     /** Returns whether the connection is lost. */
     static boolean isOfConnection(SQLException e) {
-        String state = e.getSQLState();
+        // The driver throws the transient type for every SQLSTATE that it does not know.
         return e instanceof SQLNonTransientConnectionException
-                || e instanceof SQLTransientConnectionException
-                || (state != null && state.startsWith("08"));
+                || (e instanceof SQLTransientConnectionException
+                        && !ROW_STATES.contains(stateClass(e)))
+                || stateClass(e).equals("08")
+                || isOfProxy(e);
+    }
+
+    /**
+     * Returns whether a proxy reports trouble with its own connection, so that a commit may have
+     * happened. ProxySQL passes on the numbers of the client library, and has its own from 9001.
+     */
+    private static boolean isOfProxy(SQLException e) {
+        int thousands = e.getErrorCode() / 1000;
+        return thousands == 2 || thousands == 9;
+    }
+
+    private static String stateClass(SQLException e) {
+        String state = e.getSQLState();
+        return state == null || state.length() < 2 ? "" : state.substring(0, 2);
+    }
+
+    /** Returns the error of a change that is too large to be sent. */
+    static SQLException tooLarge(String reason) {
+        return new SQLException(reason, "22001");
     }
 
     /**
@@ -116,14 +137,13 @@ final class SqlFailures {
 
     /**
      * Returns whether the values of one row caused the error, so that others can be written: a text
-     * is too long, or has a character that the column cannot hold.
+     * is too long, or has a character that the column cannot hold. An unknown error counts as
+     * trouble of the database, so that callers try again and health shows it.
      */
     static boolean isOfRow(SQLException e) {
         return !isConflict(e)
                 && !isOfConnection(e)
-                && !OF_SERVER.contains(e.getErrorCode())
-                && !isIncomplete(e)
-                && !(e instanceof ReloadRefusedException);
+                && (ROW_STATES.contains(stateClass(e)) || OF_ROW.contains(e.getErrorCode()));
     }
 
     /**

@@ -143,7 +143,7 @@ final class WriteBatch {
         for (Statement statement : all) {
             long its = statement.bytes();
             if (its > session.packetMax()) {
-                throw new SQLException(
+                throw SqlFailures.tooLarge(
                         "the statement has "
                                 + its
                                 + " bytes, and max_allowed_packet of the database is "
