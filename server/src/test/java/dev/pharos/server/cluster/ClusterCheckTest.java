@@ -99,6 +99,17 @@ final class ClusterCheckTest {
     }
 
     @Test
+    void namesBothSpellingsOfANodeThatIsListedTwice() throws IOException {
+        String byName = cluster.entry(0).replace("127.0.0.1", "localhost");
+        TestNode one = start(0, "a", cluster.entry(0) + "\n" + byName);
+
+        assertThat(awaitFinding(one, "node-listed-twice").cause())
+                .contains(cluster.entry(0), byName);
+        cluster.write(0, cluster.entry(0));
+        awaitNone(one);
+    }
+
+    @Test
     void findsMistakesInTheListOfARunningNode() throws IOException {
         TestNode one = startThree().getFirst();
 

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,7 @@ final class TestCluster implements AutoCloseable {
     private final List<Throwable> broken = new CopyOnWriteArrayList<>();
     private final List<NodeId> begun = new CopyOnWriteArrayList<>();
     private final List<Integer> ports = new ArrayList<>();
+    private final Map<Integer, Integer> grpcPorts = new HashMap<>();
     private final Map<NodeId, FakeGroup> groups = FakeGroup.none();
     private final List<TestNode> running = new ArrayList<>();
 
@@ -88,6 +90,11 @@ final class TestCluster implements AutoCloseable {
 
     String list(int... places) {
         return Arrays.stream(places).mapToObj(this::entry).collect(Collectors.joining("\n"));
+    }
+
+    /** Returns the gRPC port that a node announces. Nothing listens there. */
+    int grpcPort(int place) {
+        return grpcPorts.computeIfAbsent(place, _ -> ReservedPorts.one());
     }
 
     Path file(int place) {
@@ -151,7 +158,7 @@ final class TestCluster implements AutoCloseable {
                         runtime.random().nextLong(),
                         Optional.empty(),
                         address,
-                        place + 1001,
+                        grpcPort(place),
                         peerPort);
         PeerSettings settings =
                 new PeerSettings(

@@ -528,6 +528,9 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
             applier.follow(session);
         }
         write(session, group);
+        if (isDemoted) {
+            return; // barriers wait for the changes of the new master
+        }
         status.rests();
         hintsFollowed = hinted;
         barriers.complete(applier.settled());

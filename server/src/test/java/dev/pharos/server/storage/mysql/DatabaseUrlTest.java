@@ -126,4 +126,11 @@ final class DatabaseUrlTest {
         assertThatThrownBy(() -> DatabaseUrl.of("jdbc:postgresql://127.0.0.1/nacos"))
                 .hasMessageContaining("expected: a URL that begins with jdbc:mysql://");
     }
+
+    @Test
+    void pointsFromAUrlWithSeveralServersToSeveralUrls() {
+        assertThatThrownBy(() -> DatabaseUrl.of("jdbc:mysql:loadbalance://a,b/nacos?password=x1"))
+                .hasMessageContaining("db.num=2")
+                .hasMessageNotContaining("x1");
+    }
 }
