@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 final class SuspiciousNames {
     private static final Pattern OF_DATABASE_OR_LOGIN =
             Pattern.compile(
-                    "db\\..*|spring\\.(datasource|sql)\\..*|nacos.*\\.(db|datasource|auth|ldap)\\..*");
+                    "db\\..*|spring\\.(datasource|sql)\\..*"
+                            + "|nacos.*\\.(db|datasource|auth|ldap)\\..*");
 
     /** Keys of Nacos that only tune it, or that belong to a feature which the log reports. */
     private static final Pattern HARMLESS =

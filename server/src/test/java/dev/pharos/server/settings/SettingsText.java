@@ -79,9 +79,9 @@ final class SettingsText {
             environment variables and JVM properties are ignored. An unknown name that looks like a
             setting of the database or of logins is also the finding `setting-unknown`.
 
-            Nacos 3.3 has renamed the keys of the [database](#database) and of [logins](#other-names).
-            The new names begin with `nacos.plugin.`. If both names are set, the new one wins,
-            whichever source it is in.
+            Nacos 3.3 has renamed the keys of the [database](#database) and of
+            [logins](#other-names). The new names begin with `nacos.plugin.`. If both names are set,
+            the new one wins, whichever source it is in.
             """;
 
     private static final String DATABASE =

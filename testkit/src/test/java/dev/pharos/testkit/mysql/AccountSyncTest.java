@@ -196,7 +196,7 @@ final class AccountSyncTest {
     /** The tables of Nacos 1.1.3, with the administrator that it creates. */
     @Test
     void leavesOutTheAdministratorWithTheWellKnownPassword() {
-        server.run("nacos", "DROP TABLE permissions; ALTER TABLE roles DROP INDEX idx_user_role");
+        server.run("nacos", "DROP TABLE permissions; ALTER TABLE roles DROP PRIMARY KEY");
         addUser("nacos", HASHER.hash("nacos"), "ROLE_ADMIN", "ROLE_ADMIN");
         addUser("root", HASHER.hash("nacos"), "ROLE_ADMIN");
         addUser("ann", HASHER.hash("of ann"), "dev", "dev");
