@@ -10,6 +10,10 @@ test.each([
     'prod/G/a.json is not valid JSON at line 2, column 5: odd (expected: a content that parses, or force)',
     'prod/G/a.json 不是有效的 JSON：第 2 行第 5 列：odd',
   ],
+  [
+    'node 10.0.0.1:8848 has not heard a leader lately, and may lack changes; try again in a moment, or use another node',
+    '节点 10.0.0.1:8848 已与领导者失去联系，其数据可能已过期；请稍后重试，或改用其他节点',
+  ],
   ['publish request=7 configs=prod/G/a and 4 more', '发布变更单 #7：prod/G/a 以及另外 4 个'],
   [
     'change-webhook name=ops to=https://a.test format=JSON events=[CONFIG] namespaces=[dev, prod]',

@@ -241,7 +241,12 @@ const SENTENCES: [RegExp, string][] = [
 
 /** Parts that the server puts together in many ways: why a node or a database is away. */
 const PHRASES: [RegExp, string][] = [
+  [
+    /^node (\S+) has not heard a leader lately, and may lack changes/,
+    '节点 $1 已与领导者失去联系，其数据可能已过期',
+  ],
   [/try again in a moment|try again later/, '请稍后重试'],
+  [/, or use another node/, '，或改用其他节点'],
   [/connection (was )?refused/gi, '连接被拒绝'],
   [
     /it closed the connection|connection (was )?(closed|reset|lost)( by peer)?|broken pipe/gi,
