@@ -67,12 +67,10 @@ final class LogStorageContract {
         public void spaceAvailable() {}
     }
 
-    private final Kind kind;
     private final LogStorage log;
     private ConfigurationManager configurations = new ConfigurationManager();
 
     LogStorageContract(Kind kind, @TempDir Path folder) {
-        this.kind = kind;
         this.log = kind.in(folder.resolve("log"));
         start();
     }
