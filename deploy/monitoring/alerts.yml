@@ -64,10 +64,18 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} reports {{ $labels.code }}. Replace the file; it needs no restart."
 
+      - alert: PharosMembersDisagree
+        expr: count by (job, code) (pharos_findings{code=~"security-differs|store-differs"})
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.job }} reports {{ $labels.code }}. pharos doctor names the nodes."
+
       # All findings that no rule above stands for, once for a cluster.
       - alert: PharosFinding
         expr: >-
-          count by (job, code) (pharos_findings{code!~"disk-.*|certificate-.*|entry-.*|memory-nearly-full|no-leader|no-majority|writes-refused"})
+          count by (job, code) (pharos_findings{code!~"disk-.*|certificate-.*|entry-.*|memory-nearly-full|no-leader|no-majority|writes-refused|security-differs|store-differs"})
         for: 10m
         labels:
           severity: warning

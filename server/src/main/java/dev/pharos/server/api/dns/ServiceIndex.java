@@ -1,6 +1,7 @@
 package dev.pharos.server.api.dns;
 
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
@@ -61,8 +62,12 @@ public final class ServiceIndex {
 
     private void reportAmbiguity(String name, List<ServiceName> services) {
         if (services.size() > 1) {
+            FindingKind kind = FindingKind.DNS_NAME_AMBIGUOUS;
             findings.report(
-                    FindingKind.DNS_NAME_AMBIGUOUS.at(name, services.get(0), services.get(1)));
+                    kind.at(name, services.get(0), services.get(1))
+                            .naming(
+                                    services.stream().map(Resource::of).toList(),
+                                    kind.at(Findings.HIDDEN, Findings.HIDDEN, Findings.HIDDEN)));
         } else {
             findings.withdraw(FindingKind.DNS_NAME_AMBIGUOUS, name);
         }
