@@ -480,7 +480,7 @@ public enum FindingKind {
     // The database.
     STORE_NOT_SHARED(
             "store-differs",
-            "{place} is configured for {own}, but the cluster keeps its configurations in"
+            "node {place} is configured for {own}, but the cluster keeps its configurations in"
                     + " {cluster}. That node is not ready, and serves no configurations",
             "{place} 配置的存储是{own}，而集群的配置保存在{cluster}。该节点未就绪，不提供任何配置",
             "give {place} the database settings of the other members, and restart it",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.server.api.grpc.WarmupConnection;
 import dev.pharos.server.files.FileUtils;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
@@ -223,6 +224,19 @@ final class MemberAgreementFaultIT {
                                     assertThat(answer.statusCode())
                                             .as(answer + answer.body())
                                             .isEqualTo(503));
+        }
+        int grpcPort = Integer.parseInt(odd.address().split(":", 2)[1]) + 1000;
+        try (WarmupConnection client = new WarmupConnection(grpcPort)) {
+            // Without the refusal, a listener would be told that the configuration has changed.
+            String listen =
+                    ",'listen':true,'configListenContexts':[{'dataId':'app','group':'G','md5':'1'}]";
+            assertThat(client.ask("ConfigBatchListenRequest", listen)).isFalse();
+            assertThat(
+                            client.ask(
+                                    "ConfigPublishRequest",
+                                    ",'dataId':'a','group':'G','content':'c'"))
+                    .isFalse();
+            assertThat(client.ask("ServerCheckRequest", "")).isTrue();
         }
         for (NodeProcess node : List.of(odd, other)) {
             await().untilAsserted(
