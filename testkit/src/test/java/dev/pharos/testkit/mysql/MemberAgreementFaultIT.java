@@ -229,7 +229,8 @@ final class MemberAgreementFaultIT {
         try (WarmupConnection client = new WarmupConnection(grpcPort)) {
             // Without the refusal, a listener would be told that the configuration has changed.
             String listen =
-                    ",'listen':true,'configListenContexts':[{'dataId':'app','group':'G','md5':'1'}]";
+                    ",'listen':true,'configListenContexts':"
+                            + "[{'dataId':'app','group':'G','md5':'1'}]";
             assertThat(client.ask("ConfigBatchListenRequest", listen)).isFalse();
             assertThat(
                             client.ask(

@@ -44,16 +44,15 @@ final class ServerVariantsTest {
         return StorageNode.start(StorageNode.settings(server, MariaDb.USER));
     }
 
-    /** Lets the next inserts fail. The counter is in a table that no rollback resets. */
+    /** Lets the next inserts fail. AUTO_INCREMENT counts them, because no rollback resets it. */
     private static void failInserts(int times, String state, int code) {
         server.run(
                 "nacos",
                 """
-                CREATE TABLE attempts (n int PRIMARY KEY) ENGINE=MyISAM;
-                INSERT INTO attempts VALUES (0);
+                CREATE TABLE attempts (n int AUTO_INCREMENT PRIMARY KEY);
                 CREATE TRIGGER trouble BEFORE INSERT ON config_info FOR EACH ROW BEGIN
-                  UPDATE attempts SET n = n + 1;
-                  IF (SELECT n FROM attempts) <= %d THEN
+                  INSERT INTO attempts VALUES (NULL);
+                  IF (SELECT MAX(n) FROM attempts) <= %d THEN
                     SIGNAL SQLSTATE '%s' SET MYSQL_ERRNO = %d, MESSAGE_TEXT = 'trouble';
                   END IF;
                 END
