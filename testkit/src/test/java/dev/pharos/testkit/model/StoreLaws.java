@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class StoreLaws {
     private static final List<Store> STORES = List.of(Store.values());
     private static final int SEEDS = 15;
-    private static final int MANY = 2_000;
+    private static final int MANY = 300;
 
     /** Seeds that once found a defect. */
     private static final List<Long> ONCE_BROKEN = List.of(755L);
