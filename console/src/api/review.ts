@@ -177,6 +177,8 @@ export interface Delivery {
   listeners: number;
   upToDate: number;
   onGray: number;
+  /** Listeners whose gray release differs from the formal version. Release 0.3.0 does not send it. */
+  heldByGray?: number;
   /** The first hundred; one that is `away` was told of the change, and has not polled again. */
   lagging: (ConfigName & { ip: string; port: number; app: string; away: boolean })[];
   silentNodes: string[];

@@ -36,6 +36,12 @@ export function Delivery({ subject, isGray }: Props) {
 
   const { listeners: all, upToDate: count, onGray, silentNodes } = data;
   const isComplete = count === all && silentNodes.length === 0;
+  // After a publication for all, a listener on a gray release does not have the new content.
+  const held = isGray ? 0 : (data.heldByGray ?? 0);
+  const heldBack = t(
+    '{count} of {all} {all:listener|listeners} {count:has|have} it; {held} still {held:gets|get} a gray release',
+    { count: count - held, all, held },
+  );
   const counted =
     isGray || onGray > 0
       ? t(
@@ -46,8 +52,8 @@ export function Delivery({ subject, isGray }: Props) {
   return (
     <Alert
       {...look}
-      type={isComplete ? (all === 0 ? 'info' : 'success') : 'warning'}
-      title={all === 0 && isComplete ? t('No client listens now.') : counted}
+      type={isComplete && held === 0 ? (all === 0 ? 'info' : 'success') : 'warning'}
+      title={all === 0 && isComplete ? t('No client listens now.') : held > 0 ? heldBack : counted}
       action={
         typeof subject === 'number' &&
         !isGray &&

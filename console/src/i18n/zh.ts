@@ -768,6 +768,8 @@ export const zh = {
   '{count} not confirmed': '{count} 次未确认',
   '{count} of {all} {all:listener|listeners} {count:has|have} it':
     '{all} 个监听者中 {count} 个已收到',
+  '{count} of {all} {all:listener|listeners} {count:has|have} it; {held} still {held:gets|get} a gray release':
+    '{all} 个监听者中 {count} 个已收到；{held} 个仍在获取灰度版本',
   '{count} of {all} {all:listener|listeners} {count:has|have} the content that is meant for them; {onGray} on a gray release':
     '{all} 个监听者中 {count} 个已收到各自应得的内容，其中 {onGray} 个使用灰度版本',
   '{count} selected': '已选择 {count} 项',
