@@ -71,7 +71,7 @@ export function ProtectionDialog({ namespaceId, onClose }: Props) {
               )}
             </li>
             <li>
-              {t('With MySQL storage, SQL or a Nacos on the same tables passes the protection by.')}
+              {t('With MySQL storage, protection does not stop SQL or a Nacos on the same tables.')}
             </li>
             {username === '' && (
               <li>

@@ -37,7 +37,7 @@ final class LockStateLaws {
         Run(long seed) {
             this.seed = seed;
             this.random = new Random(seed);
-            this.name = new LockName(LockName.Type.values()[random.nextInt(3)], "k");
+            this.name = new LockName(List.of(LockName.Type.values()).get(random.nextInt(3)), "k");
         }
 
         void check() {

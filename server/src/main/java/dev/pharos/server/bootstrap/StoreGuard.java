@@ -24,7 +24,7 @@ import java.util.Optional;
  * answers 404, and clients then drop what they have.
  */
 record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings findings) {
-    private static final String DATABASE = "database";
+
     private static final String FOLDER = "folder";
 
     /**
@@ -37,8 +37,7 @@ record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings findings) {
         // A start may fail before it has a copy of the database, and a restore moves that aside.
         Path mark = folder.path().resolve(DataFolder.STORE);
         String marked = Files.exists(mark) ? Files.readString(mark).strip() : "";
-        boolean hadFolder =
-                folder.hasData() && !Files.exists(folder.configCopy()) && !marked.equals(DATABASE);
+        boolean hadFolder = folder.hasRunWithoutDatabase();
         boolean isOnlyRestored = marked.isEmpty() && PendingRestore.read(folder.path()).isPresent();
         switch (loaded.store()) {
             case StoreChoice.Implied implied when hadFolder && !isOnlyRestored -> {
@@ -47,7 +46,7 @@ record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings findings) {
                 return loaded.with(new StoreChoice.DataFolder(true));
             }
             case StoreChoice.Implied _, StoreChoice.Chosen _ ->
-                    AtomicFile.write(folder.path(), DataFolder.STORE, DATABASE);
+                    AtomicFile.write(folder.path(), DataFolder.STORE, DataFolder.STORE_DATABASE);
             case StoreChoice.Unusable unusable when !hadFolder -> throw refusal(unusable);
             case StoreChoice.DataFolder _ when unusable().isEmpty() -> leaveDatabase(folder);
             case StoreChoice.DataFolder _, StoreChoice.Unusable _ -> {}

@@ -147,8 +147,7 @@ final class ConfigGrayCli implements Callable<Integer> {
         format.line("stopped the gray release of " + options);
         if (new StoredConfigs(ops).find(options.key()).isEmpty()) {
             format.note(
-                    "pharos: warning: no content is published for all, so its clients now get"
-                            + " none");
+                    "pharos: warning: the configuration has no content for all clients, so the former gray clients now get no content");
         }
         new GrayWarnings(ops).of(options.key()).forEach(format::note);
     }

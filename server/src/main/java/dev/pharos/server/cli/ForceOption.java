@@ -24,7 +24,8 @@ import picocli.CommandLine.Option;
  */
 final class ForceOption {
     /**
-     * Value of the option without a name. Scripts could always write it as {@code --force=true}.
+     * Value of the option without a name. Scripts for release 0.3.0 may also write {@code
+     * --force=true}.
      */
     private static final String ALL = "true";
 

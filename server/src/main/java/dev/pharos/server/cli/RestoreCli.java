@@ -1,6 +1,7 @@
 package dev.pharos.server.cli;
 
 import dev.pharos.server.bootstrap.folder.DataFolder;
+import dev.pharos.server.bootstrap.storage.PendingRestore;
 import dev.pharos.server.storage.mysql.RestorePolicy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,30 +61,37 @@ final class RestoreCli implements Callable<Integer> {
         }
         try (DataFolder folder = DataFolder.open(data.path())) {
 
-            Optional<Path> aside = BackupRestorer.restoreTo(folder, file, force, policy());
+            RestorePolicy policy = policy(folder);
+            Optional<Path> aside = BackupRestorer.restoreTo(folder, file, force, policy);
             backupSummary.print(format, "restored into " + folder.path() + " from", file);
             aside.ifPresent(old -> format.err().println("the previous data is in " + old));
-            if (policy() == RestorePolicy.REPLACE) {
+            if (policy == RestorePolicy.REPLACE) {
                 format.err()
                         .println(
                                 "if this node has a database, the next start replaces its"
                                         + " configurations and accounts by those of the backup; to"
                                         + " leave them, repeat this command with --keep-database");
             }
-            if (policy() == RestorePolicy.KEEP) {
+            if (policy == RestorePolicy.KEEP) {
                 format.err()
                         .println(
                                 "the users, roles and permissions of the backup were not restored;"
-                                    + " the node takes them from its database at the next start");
+                                        + " the node takes them from its database at the next start. If the database has no accounts, or if this node has no database, repeat the command without --keep-database");
             }
             format.err().println(backupSummary.describeSafeguards());
         }
         return 0;
     }
 
-    private RestorePolicy policy() {
+    /**
+     * Returns the policy. A node that has run without a database has nothing to keep, and needs the
+     * accounts of the backup.
+     */
+    private RestorePolicy policy(DataFolder folder) throws IOException {
         if (keepsDatabase) {
-            return RestorePolicy.KEEP;
+            boolean hasNoDatabase =
+                    folder.hasRunWithoutDatabase() && PendingRestore.read(folder.path()).isEmpty();
+            return hasNoDatabase ? RestorePolicy.STOP : RestorePolicy.KEEP;
         }
         return force ? RestorePolicy.REPLACE : RestorePolicy.STOP;
     }

@@ -18,7 +18,7 @@ import org.yaml.snakeyaml.parser.Parser;
  */
 final class YamlSize {
 
-    /** An application needs gigabytes of memory for more. */
+    /** With more values than this, an application needs gigabytes of memory. */
     private static final long EXPANDED_MAX = 10_000_000;
 
     /**

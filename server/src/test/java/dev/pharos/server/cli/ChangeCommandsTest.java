@@ -169,7 +169,7 @@ final class ChangeCommandsTest {
                 .contains(
                         warning,
                         "config gray a" + key + " --stop",
-                        "a gray release keeps it from 1 listener",
+                        "hides the new content from 1 listener",
                         "0 of 1 listeners");
         assertThat(
                         CliNode.run(

@@ -6,6 +6,7 @@ import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
 import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.GrayRelease;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -19,6 +20,7 @@ import dev.pharos.server.service.Page;
 import dev.pharos.server.service.config.ConfigSearch;
 import dev.pharos.server.service.config.GrayListService;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Lists the configurations that have gray releases. Nacos has no such list, and its searches leave
@@ -64,6 +66,17 @@ public record GrayListEndpoints(GrayListService grays) implements Endpoints {
                 .text("groupName", view.key().group())
                 .text("dataId", view.key().dataId())
                 .flag("hasFormal", view.formal().isPresent())
-                .texts("grayNames", view.grays().stream().map(gray -> gray.rule().name()).toList());
+                .texts("grayNames", view.grays().stream().map(gray -> gray.rule().name()).toList())
+                .objects("grays", view.grays(), (to, gray) -> write(to, gray, view));
+    }
+
+    private static void write(JsonWriter json, GrayRelease gray, ConfigView view) {
+        switch (gray.rule()) {
+            case GrayRelease.AddressRule(String ips) ->
+                    json.text("kind", "address").text("rule", ips);
+            case GrayRelease.TagRule(String tag) -> json.text("kind", "tag").text("rule", tag);
+        }
+        Optional<String> formalMd5 = view.formal().map(formal -> formal.content().md5());
+        json.flag("differs", !formalMd5.equals(Optional.of(gray.content().md5())));
     }
 }

@@ -2,20 +2,17 @@ package dev.pharos.server.api.review;
 
 import static dev.pharos.server.api.config.ConfigParams.KEY;
 import static dev.pharos.server.api.endpoint.Access.USER;
-import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static dev.pharos.server.api.endpoint.Field.exact;
 import static dev.pharos.server.api.endpoint.Field.text;
 import static dev.pharos.server.api.review.ReviewParams.RULE;
 import static dev.pharos.server.api.review.ReviewParams.paths;
 
-import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
-import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.review.GrayService;
 import java.util.List;
@@ -42,10 +39,6 @@ public record GrayEndpoints(GrayService grays) implements Endpoints {
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Lists the gray releases of a namespace, without their contents")
-                        .at(paths("/config/gray/list"))
-                        .takes(NAMESPACE)
-                        .blocking(this::list),
                 put(USER, "Starts a gray release by addresses or percentage, or widens it")
                         .at(paths("/config/gray"))
                         .takes(KEY, RULE, CONTENT)
@@ -58,29 +51,6 @@ public record GrayEndpoints(GrayService grays) implements Endpoints {
                         .at(paths("/config/gray"))
                         .takes(KEY, NAME)
                         .blocking(this::stop));
-    }
-
-    private HttpResponse list(Request request) {
-        return Results.list(
-                grays.configs().withGrays(request.caller(), request.get(NAMESPACE)),
-                (json, view) ->
-                        json.text("groupName", view.key().group())
-                                .text("dataId", view.key().dataId())
-                                .text(
-                                        "md5",
-                                        view.formal()
-                                                .map(one -> one.content().md5())
-                                                .orElse(ConfigContent.NO_MD5))
-                                .objects("grays", view.grays(), GrayEndpoints::write));
-    }
-
-    private static void write(JsonWriter json, GrayRelease gray) {
-        switch (gray.rule()) {
-            case GrayRelease.AddressRule(String ips) ->
-                    json.text("kind", "address").text("rule", ips);
-            case GrayRelease.TagRule(String tag) -> json.text("kind", "tag").text("rule", tag);
-        }
-        json.text("name", gray.rule().name()).text("md5", gray.content().md5());
     }
 
     private HttpResponse release(Request request) {

@@ -43,6 +43,9 @@ public final class DataFolder implements AutoCloseable {
     /** Name of the file that says which store a node uses when its settings leave that open. */
     public static final String STORE = "store";
 
+    /** Content of the file {@link #STORE} for a node with a database. */
+    public static final String STORE_DATABASE = "database";
+
     private static final String NODE_ID = "node-id";
     private static final String OPERATOR_TOKEN = "operator-token";
     private static final String OPERATOR_CERTIFICATE = "operator-certificate";
@@ -417,5 +420,15 @@ public final class DataFolder implements AutoCloseable {
         } catch (IOException _) {
             return ""; // on Windows, another program may have locked these bytes
         }
+    }
+
+    /**
+     * Returns whether the folder has data of a node that kept its configurations in this folder.
+     */
+    public boolean hasRunWithoutDatabase() throws IOException {
+        Path mark = path().resolve(STORE);
+        return hasData()
+                && !Files.exists(configCopy())
+                && !(Files.exists(mark) && Files.readString(mark).strip().equals(STORE_DATABASE));
     }
 }

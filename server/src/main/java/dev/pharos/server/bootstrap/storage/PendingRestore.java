@@ -52,10 +52,10 @@ public record PendingRestore(Path folder, RestorePolicy policy, String backup) {
         String command =
                 "pharos restore %s --data %s --force"
                         .formatted(ShellWords.quoted(backup), ShellWords.quoted(folder.toString()));
-        return "`"
+        return "to replace the configurations and accounts in the database, run `"
                 + command
-                + "` and a start replace its configurations and accounts; `"
+                + "` and start the node; to keep them, run `"
                 + command
-                + " --keep-database` leaves them";
+                + " --keep-database`";
     }
 }

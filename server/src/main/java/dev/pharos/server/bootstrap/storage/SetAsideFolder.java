@@ -119,6 +119,9 @@ record SetAsideFolder(Path path) {
                         case GrayRelease.AddressRule(String ips) -> "addresses " + ips;
                         case GrayRelease.TagRule(String tag) -> "tag " + tag;
                     };
+            String dataKey = gray.content().encryptedKey();
+            String ending =
+                    dataKey.isEmpty() ? "\n" : ", with the encryptedDataKey " + dataKey + "\n";
             Path index =
                     Files.writeString(
                             folder.resolve("index.txt"),
@@ -127,7 +130,7 @@ record SetAsideFolder(Path path) {
                                     + view.key()
                                     + " for the "
                                     + clients
-                                    + "\n",
+                                    + ending,
                             StandardOpenOption.CREATE,
                             StandardOpenOption.APPEND);
             FileUtils.sync(file);

@@ -195,9 +195,9 @@ public final class DeliveryWait {
         int held = heldByGray(delivery);
         return isForAll && held > 0
                 ? Optional.of(
-                        "a gray release keeps it from "
+                        "a gray release hides the new content from "
                                 + Words.count(held, "listener")
-                                + "; stop that gray release to deliver it")
+                                + ". Stop the gray release to deliver the new content")
                 : Optional.empty();
     }
 

@@ -1,16 +1,13 @@
 package dev.pharos.server.cli.change;
 
-import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.json.InvalidJsonException;
-import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -21,6 +18,7 @@ import java.util.stream.Collectors;
  */
 public record GrayWarnings(OpsClient ops) {
     private static final int NAMED_MAX = 10;
+    private static final int PAGE = 500;
 
     /** Gray release whose content differs from the formal version. */
     private record Gray(ConfigKey key, String clients, String option, boolean hasFormal) {}
@@ -39,7 +37,7 @@ public record GrayWarnings(OpsClient ops) {
                             .collect(Collectors.toSet());
             return warnings(
                     all.stream().filter(one -> names.contains(Words.name(one.key()))).toList());
-        } catch (IOException e) {
+        } catch (IOException | InvalidJsonException e) {
             return unknown(e);
         }
     }
@@ -49,7 +47,7 @@ public record GrayWarnings(OpsClient ops) {
         try {
             return warnings(
                     grays(namespace).stream().filter(one -> filter.test(one.key())).toList());
-        } catch (IOException e) {
+        } catch (IOException | InvalidJsonException e) {
             return unknown(e);
         }
     }
@@ -68,75 +66,49 @@ public record GrayWarnings(OpsClient ops) {
                                                     + " also ends its gray release for "
                                                     + one.clients())
                             .toList();
-        } catch (IOException e) {
-            return unknown(e);
-        }
-    }
-
-    /**
-     * Returns the warnings for one configuration. Without a login for the API of operators, it
-     * finds only a gray release by address.
-     */
-    public List<String> of(ConfigKey key) {
-        try {
-            return warnings(
-                    grays(key.namespace()).stream().filter(one -> one.key().equals(key)).toList());
-        } catch (IOException | InvalidJsonException _) {
-            return byAddress(key);
-        }
-    }
-
-    private List<String> byAddress(ConfigKey key) {
-        try {
-            Map<String, String> query =
-                    Map.of(
-                            "beta",
-                            "true",
-                            "tenant",
-                            key.namespace().id(),
-                            "group",
-                            key.group(),
-                            "dataId",
-                            key.dataId());
-            Optional<JsonObject> gray = ops.node().object("/v1/cs/configs", query).object("data");
-            if (gray.isEmpty()) {
-                return List.of();
-            }
-            Optional<String> formal = new StoredConfigs(ops).find(key).map(ConfigContent::md5);
-            if (formal.equals(gray.get().text("md5"))) {
-                return List.of();
-            }
-            String rule = Json.parse(gray.get().text("grayRule", "{}")).text("expr", "");
-            String clients = RequestText.rule(gray.get().text("betaIps", rule));
-            return warnings(List.of(new Gray(key, clients, "", formal.isPresent())));
         } catch (IOException | InvalidJsonException e) {
             return unknown(e);
         }
     }
 
+    /** Returns the warnings for one configuration. */
+    public List<String> of(ConfigKey key) {
+        return of(key.namespace(), key::equals);
+    }
+
     private List<Gray> grays(Namespace namespace) throws IOException {
         List<Gray> found = new ArrayList<>();
-        for (JsonObject config :
-                ops.list("/config/gray/list", Map.of("namespaceId", namespace.id()))) {
-            ConfigKey key =
-                    new ConfigKey(
-                            namespace, config.text("groupName", ""), config.text("dataId", ""));
-            String md5 = config.text("md5", "");
-            for (JsonObject gray : config.objects("grays")) {
-                String rule = gray.text("rule", "");
-                if (!gray.text("md5", "").equals(md5)) {
-                    found.add(
-                            gray.text("kind", "").equals("tag")
-                                    ? new Gray(
-                                            key,
-                                            "the tag " + rule,
-                                            " --tag " + Words.quoted(rule),
-                                            !md5.isEmpty())
-                                    : new Gray(key, RequestText.rule(rule), "", !md5.isEmpty()));
-                }
+        for (int page = 1; ; page++) {
+            Map<String, String> query =
+                    Map.of(
+                            "tenant",
+                            namespace.id(),
+                            "pageNo",
+                            String.valueOf(page),
+                            "pageSize",
+                            String.valueOf(PAGE));
+            List<JsonObject> configs =
+                    ops.node().object("/v1/cs/configs/grays", query).objects("pageItems");
+            for (JsonObject config : configs) {
+                ConfigKey key =
+                        new ConfigKey(
+                                namespace, config.text("groupName", ""), config.text("dataId", ""));
+                config.objects("grays").stream()
+                        .filter(gray -> gray.flag("differs", true))
+                        .forEach(
+                                gray -> found.add(gray(key, gray, config.flag("hasFormal", true))));
+            }
+            if (configs.size() < PAGE) {
+                return found;
             }
         }
-        return found;
+    }
+
+    private static Gray gray(ConfigKey key, JsonObject gray, boolean hasFormal) {
+        String rule = gray.text("rule", "");
+        return gray.text("kind", "").equals("tag")
+                ? new Gray(key, "the tag " + rule, " --tag " + Words.quoted(rule), hasFormal)
+                : new Gray(key, RequestText.rule(rule), "", hasFormal);
     }
 
     private List<String> warnings(List<Gray> grays) {

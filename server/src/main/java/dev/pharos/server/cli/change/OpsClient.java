@@ -54,12 +54,7 @@ public record OpsClient(NodeClient node, String selection) {
 
     /** Returns the data of an answer that is a list. */
     public List<JsonObject> list(String path) throws IOException {
-        return list(path, Map.of());
-    }
-
-    /** Returns the data of an answer that is a list. */
-    public List<JsonObject> list(String path, Map<String, String> query) throws IOException {
-        return envelope(node.find(OPS + path, query)).objects("data");
+        return envelope(node.find(OPS + path, Map.of())).objects("data");
     }
 
     /**

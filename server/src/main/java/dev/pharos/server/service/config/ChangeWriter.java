@@ -119,7 +119,7 @@ public record ChangeWriter(ConfigEditor editor) {
                                 Optional.empty()));
             }
         }
-        if (edits.size() == changes.size()) {
+        if (edits.stream().noneMatch(ConfigEdit.Replace.class::isInstance)) {
             throw new FaultException(
                     new Fault.Invalid(
                             "gray release", "no content changes", "a new or changed content"));

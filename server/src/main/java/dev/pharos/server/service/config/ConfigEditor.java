@@ -59,9 +59,16 @@ public record ConfigEditor(
      *     administrator can name another user
      * @param acceptsBlank whether a text may be blank, which Nacos 2.5.1 allows only in imports
      *     (golden 23-config-v1-import-export)
+     * @param isGenerated whether Pharos has generated the text. No application loads such a text as
+     *     its configuration, so its syntax is not checked
      */
-    public record Options(String author, boolean acceptsBlank) {
+    public record Options(String author, boolean acceptsBlank, boolean isGenerated) {
         public static final Options STANDARD = new Options("", false);
+        public static final Options GENERATED = new Options("", false, true);
+
+        public Options(String author, boolean acceptsBlank) {
+            this(author, acceptsBlank, false);
+        }
     }
 
     /** Writes one edit directly, without a change request. */
@@ -73,11 +80,7 @@ public record ConfigEditor(
      * Writes edits of one namespace directly, all or none. Fails: {@code Conflict} if a condition
      * is not met.
      */
-    public CompletionStage<Void> write(Caller caller, List<ConfigEdit> edits) {
-        return write(caller, edits, Options.STANDARD);
-    }
-
-    private CompletionStage<Void> write(Caller caller, List<ConfigEdit> edits, Options options) {
+    public CompletionStage<Void> write(Caller caller, List<ConfigEdit> edits, Options options) {
         if (edits.isEmpty()) {
             return CompletableFuture.completedStage(null);
         }
@@ -109,7 +112,8 @@ public record ConfigEditor(
     }
 
     /**
-     * Returns the caller with the user that the protection admits. Fails: throws {@code Denied}.
+     * Checks that the caller may write directly, and returns the caller with its logged-in user.
+     * Fails: throws {@code Denied}.
      */
     private Caller admit(Caller caller, List<ConfigEdit> edits) {
         Caller admitted = caller;
@@ -143,10 +147,7 @@ public record ConfigEditor(
                                             new Fault.Unavailable(
                                                     "configuration "
                                                             + conflict.key()
-                                                            + " was not changed, because it keeps"
-                                                            + " changing, or because this node has"
-                                                            + " not yet read a change in the"
-                                                            + " database",
+                                                            + " was not changed. Other writers keep changing it, or this node has not yet seen a change made by SQL",
                                                     "try again in 30 seconds"));
                         });
     }
@@ -172,7 +173,7 @@ public record ConfigEditor(
                         && !writer.guard().isProtected(namespace);
         Author author = new Author(namesAuthor ? options.author() : admitted.user(), admitted.ip());
         List<ConfigEdit> resolved = resolve(edits);
-        if (!writer.guard().checksSyntax(namespace)) {
+        if (options.isGenerated() || !writer.guard().checksSyntax(namespace)) {
             return append(admitted, author, resolved, 0);
         }
         // Parsing a large content would block an event loop.
@@ -193,8 +194,7 @@ public record ConfigEditor(
                             problem.get().shownFor(key).reason(),
                             "a content that parses, because the namespace "
                                     + key.namespace().id()
-                                    + " checks the syntax; only a change request can force another"
-                                    + " content");
+                                    + " checks the syntax. To publish it anyway, make a change request with --force");
             throw writer.logRefused(caller, key, new FaultException(fault));
         }
     }
@@ -230,8 +230,9 @@ public record ConfigEditor(
 
     /**
      * Returns whether edits are written as one {@link ChangeSet}. Several edits are written one by
-     * one until every member can read a change set. A removal has no condition outside a change
-     * set, so it goes alone only if a member is known to run an older release.
+     * one until every member can read a change set. Only a change set can check the condition of a
+     * removal. So a conditional removal always uses a change set, unless a member is known to be
+     * too old.
      */
     private boolean needsChangeSet(List<ConfigEdit> edits) {
         if (edits.getFirst() instanceof Remove remove && remove.expected().isPresent()) {
@@ -244,7 +245,7 @@ public record ConfigEditor(
         SortedMap<ConfigKey, String> md5s = new TreeMap<>();
         List<Step> steps = new ArrayList<>();
         for (ConfigEdit edit : edits) {
-            // A step keeps only a condition on metadata, which release 0.3.0 never gets to read.
+            // A condition on the md5 alone goes into the set, where release 0.3.0 expects it.
             Optional<Expected> own =
                     edit.expected().filter(expected -> expected.metadataDigest().isPresent());
             if (own.isEmpty()) {

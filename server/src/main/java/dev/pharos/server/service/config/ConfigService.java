@@ -344,17 +344,6 @@ public final class ConfigService {
         return reads;
     }
 
-    /** Returns the readable configurations of a namespace that have gray releases. */
-    public List<ConfigView> withGrays(Caller caller, Namespace namespace) {
-        stateMachine.requireCaughtUp();
-        return stateMachine.withGrays().stream()
-                .filter(
-                        view ->
-                                view.key().namespace().equals(namespace)
-                                        && isReadable(caller, view.key()))
-                .toList();
-    }
-
     /** Returns the formal version with an id from a search result. */
     public Optional<Configuration> findById(Caller caller, long id) {
         Optional<Configuration> found = byId(id);

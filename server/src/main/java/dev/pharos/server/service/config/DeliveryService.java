@@ -33,7 +33,7 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
      * State of the listeners of some configurations. A client counts once.
      *
      * @param onGray those that are not lagging, and have a gray release
-     * @param heldByGray those of them whose gray release differs from the formal version
+     * @param heldByGray listeners whose gray release differs from the formal version
      * @param lagging one configuration of each client that lacks a content
      * @param silentNodes nodes whose listeners are unknown
      */

@@ -70,8 +70,8 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
     }
 
     /**
-     * Checks a rule and the number of gray releases. The state machine cannot check that number,
-     * because logs of earlier releases exceed it.
+     * Checks a rule and the number of gray releases. That limit is checked here, because the state
+     * machine must still replay old logs that exceed it.
      */
     Optional<Fault> checkGray(ConfigKey key, GrayRelease.Rule rule) {
         Optional<Fault> ofRule =
@@ -142,8 +142,8 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
 
     /**
      * Returns edits that have the same effect on the current state, and that each correspond to one
-     * command. The result has no patches, and its removals leave the gray releases to edits of
-     * their own.
+     * command. The result has no patches. Each gray release of a removed configuration gets its own
+     * {@link StopGray}.
      *
      * @param checksMetadata whether all members can read a condition on metadata
      */

@@ -265,8 +265,8 @@ public final class InstanceService {
                                     if (heartbeats.isEmpty() && listed.get().isPresent()) {
                                         LOG.warn(
                                                 "not deregistered, because a gRPC client owns it"
-                                                    + " (pharos service disable stops calls to it):"
-                                                    + " service={} instance={} by={}",
+                                                        + " (pharos service disable stops calls to it):"
+                                                        + " service={} instance={} by={}",
                                                 service,
                                                 kept.get().address(),
                                                 caller);
@@ -285,9 +285,8 @@ public final class InstanceService {
             ServiceName service,
             ClientId connection,
             List<Instance.Address> addresses) {
-        writer.access()
-                .requireWrite(
-                        caller, service); // no guard: closing the connection has the same effect
+        // The guard does not apply, because closing the connection has the same effect.
+        writer.access().requireWrite(caller, service);
 
         return writer.append(
                 caller, new Deregister(service, connection, addresses, runtime.steadyMillis()));

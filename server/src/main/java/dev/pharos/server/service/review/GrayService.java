@@ -14,6 +14,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.service.config.ChangeWriter;
 import dev.pharos.server.service.config.ConfigEdit;
+import dev.pharos.server.service.config.ConfigEditor;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.ConfigTypes;
 import dev.pharos.server.spi.Caller;
@@ -114,7 +115,12 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
                         metadata,
                         Optional.empty(),
                         Optional.of(unchanged));
-        await(configs.editor().write(caller, List.of(publish, new ConfigEdit.StopGray(key, name))));
+        await(
+                configs.editor()
+                        .write(
+                                caller,
+                                List.of(publish, new ConfigEdit.StopGray(key, name)),
+                                ConfigEditor.Options.STANDARD));
     }
 
     /**

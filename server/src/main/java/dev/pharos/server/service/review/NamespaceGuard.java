@@ -50,6 +50,7 @@ public record NamespaceGuard(
      */
     public void admitEndpoints(Caller caller, ServiceName service) {
         log.stateMachine().requireCaughtUp();
+
         if (!isProtected(service.namespace())) {
             return;
         }

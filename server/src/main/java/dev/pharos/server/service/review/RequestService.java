@@ -286,10 +286,9 @@ public record RequestService(
         Caller known = opened.caller();
         ChangeRequest request = opened.request();
         await(guard.ready());
+        // The log does not know a lost protection, so it would accept the publication.
         if (request.status() == Status.OPEN
-                && guard.isLost(
-                        Safeguard.Kind.PROTECTION,
-                        request.namespace())) { // the log would not refuse it
+                && guard.isLost(Safeguard.Kind.PROTECTION, request.namespace())) {
             throw ReviewLog.refusal(
                     request,
                     "the namespace "

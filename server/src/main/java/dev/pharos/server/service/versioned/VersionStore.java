@@ -9,6 +9,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.service.config.ConfigEdit;
+import dev.pharos.server.service.config.ConfigEditor;
 import dev.pharos.server.service.config.ConfigSearch;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.spi.Caller;
@@ -108,7 +109,11 @@ public record VersionStore(NodeRuntime runtime, ConfigService configs) {
                     edit instanceof ConfigEdit.Remove
                             ? new ConfigEdit.Remove(edit.key(), Optional.empty())
                             : edit;
-            done = done.thenCompose(_ -> configs.write(caller, single));
+            done =
+                    done.thenCompose(
+                            _ ->
+                                    configs.editor()
+                                            .write(caller, single, ConfigEditor.Options.GENERATED));
         }
         return done;
     }
@@ -121,7 +126,7 @@ public record VersionStore(NodeRuntime runtime, ConfigService configs) {
     private CompletionStage<Void> change(
             Caller caller, Supplier<List<ConfigEdit>> plan, int attempts) {
         return configs.editor()
-                .write(caller, plan.get())
+                .write(caller, plan.get(), ConfigEditor.Options.GENERATED)
                 .exceptionallyCompose(
                         failure ->
                                 attempts > 1 && StageFailures.is(Fault.Conflict.class, failure)

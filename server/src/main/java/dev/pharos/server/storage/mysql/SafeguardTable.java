@@ -39,14 +39,12 @@ record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refusal)
         return inSession(
                 session -> {
                     Set<Safeguard> found = new HashSet<>();
+                    // Rows of unknown kinds are left out; a later release may write them.
                     if (exists(session)) {
                         session.each(
                                 "SELECT kind, namespace_id FROM pharos_safeguard",
                                 row -> {
-                                    for (Safeguard.Kind kind :
-                                            Safeguard.Kind
-                                                    .values()) { // a later release may store other
-                                        // kinds
+                                    for (Safeguard.Kind kind : Safeguard.Kind.values()) {
                                         if (kind.name().equals(row.text(1))) {
                                             found.add(
                                                     new Safeguard(kind, Namespace.of(row.text(2))));

@@ -79,7 +79,6 @@ final class AccessTest {
             List.of(
                     "GET /namespace/protection",
                     "GET /namespace/syntax-check",
-                    "GET /config/gray/list",
                     "POST /config/import/preview",
                     "GET /request/list",
                     "POST /request",
