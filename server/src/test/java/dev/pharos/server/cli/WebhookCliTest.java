@@ -118,7 +118,7 @@ final class WebhookCliTest {
             publish("prod", "app", Map.of());
             publish("prod", "app", Map.of("betaIps", "127.0.0.2"));
             client.delete(
-                    "/v1/cs/configs", Map.of("tenant", "prod", "group", "g", "dataId", "app"));
+                    "/v1/cs/configs", Map.of("tenant", "prod", "group", "g", "dataId", "earlier"));
             append(
                     new ReviewCommand.Create(
                             new Namespace("prod"),
