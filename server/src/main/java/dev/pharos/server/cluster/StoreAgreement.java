@@ -1,7 +1,6 @@
 package dev.pharos.server.cluster;
 
 import dev.pharos.core.model.Fault;
-import dev.pharos.server.cli.migrate.Progress;
 import dev.pharos.server.cluster.StoreMark.Standing;
 import dev.pharos.server.cluster.StoreRule.Match;
 import dev.pharos.server.cluster.StoreRule.Other;
@@ -171,14 +170,17 @@ public final class StoreAgreement implements ClusterStore {
     }
 
     private synchronized void decide(ClusterObservation now, List<Other> others) {
-        StoreRule rule = new StoreRule(now.self().id(), address, mark, now.own().voters(), others);
+        boolean hasCopy = progress.get().position().databaseId() != 0;
+        StoreRule rule =
+                new StoreRule(now.self().id(), address, mark, hasCopy, now.own().voters(), others);
         Verdict verdict = rule.decide();
         if (!(verdict instanceof Verdict.Refuse)) {
             outvotedSinceMillis = OptionalLong.empty();
         }
         switch (verdict) {
             case Verdict.Use(Standing standing) -> {
-                // A refusal ends only on the word of a member, not because the members are down.
+                // A refusal ends only when another member reports the same store. It does not end
+                // because the members that use another store are down.
                 if (refused.isEmpty()
                         || others.stream().anyMatch(other -> other.match() == Match.SAME)) {
                     granted = Optional.of(standing);

@@ -5,6 +5,7 @@ import dev.pharos.server.spi.Findings.Finding;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.Phrase;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -55,18 +56,22 @@ final class StoreFindings {
                             self,
                             describeBeside(rule.address(), other.mark().address())));
         }
-        List<NodeAddress> separated =
-                rule.different()
-                        .filter(rule::isSeparatedByMove)
-                        .map(StoreRule.Other::address)
-                        .toList();
-        if (!separated.isEmpty()) {
-            boolean isFolder = rule.address().equals(StoreMark.FOLDER);
+        if (rule.different().anyMatch(rule::isSeparatedByMove)) {
             all.add(
                     FindingKind.STORE_MOVE_UNFINISHED.at(
-                            ClusterFindings.CLUSTER, isFolder ? self : Phrase.list(separated)));
+                            ClusterFindings.CLUSTER, Phrase.list(membersOnFolder(self, rule))));
         }
         return all;
+    }
+
+    private static List<NodeAddress> membersOnFolder(NodeAddress self, StoreRule rule) {
+        return Stream.concat(
+                        Stream.of(self).filter(_ -> rule.address().equals(StoreMark.FOLDER)),
+                        rule.others().stream()
+                                .filter(other -> other.mark().hasUsedFolder())
+                                .map(StoreRule.Other::address))
+                .sorted(Comparator.comparing(NodeAddress::toString))
+                .toList();
     }
 
     private static Phrase describe(String address) {

@@ -36,14 +36,18 @@ public record StoreMark(Standing standing, String address) {
         return standing == Standing.CONFIRMED || standing == Standing.MOVING;
     }
 
-    /** Returns whether the node has served configurations from its data folder. */
+    /**
+     * Returns whether the node has used its data folder as the cluster's store. A revoked mark does
+     * not count, because the cluster was using a database at that time.
+     */
     boolean hasUsedFolder() {
-        return standing != Standing.NONE && isFolder();
+        return standing != Standing.NONE && standing != Standing.REVOKED && isFolder();
     }
 
     /**
-     * Returns whether the data folder may have configurations that a database lacks. Otherwise it
-     * has only those from before the cluster moved, and an import would bring removed ones back.
+     * Returns whether the node must copy the configurations of its data folder into the database.
+     * This is true only during a move into the database. After the move, the configurations in the
+     * folder are outdated, and an import would bring removed ones back.
      */
     public boolean needsImport() {
         return hasUsedFolder() || standing == Standing.MOVING;

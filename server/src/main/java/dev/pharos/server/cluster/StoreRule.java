@@ -23,11 +23,17 @@ import java.util.stream.Stream;
  *
  * @param address the store that the settings name, as in {@link StoreMark}
  * @param last the store that this node has last used
+ * @param hasCopy whether this node has a copy of the configurations of a database
  * @param voters the voting members; empty before this node knows them
  * @param others the other nodes that have reported lately
  */
 record StoreRule(
-        NodeId self, String address, StoreMark last, List<NodeId> voters, List<Other> others) {
+        NodeId self,
+        String address,
+        StoreMark last,
+        boolean hasCopy,
+        List<NodeId> voters,
+        List<Other> others) {
     /** How the store of another member compares with that of this node. */
     enum Match {
         SAME,
@@ -44,6 +50,10 @@ record StoreRule(
     record Other(NodeId id, NodeAddress address, Optional<StoreReport> store, Match match) {
         StoreMark mark() {
             return store.map(StoreReport::mark).orElse(StoreMark.NONE);
+        }
+
+        boolean hasLostDatabase() {
+            return !mark().isFolder() && store.filter(StoreReport::isLive).isEmpty();
         }
 
         boolean isRefused() {
@@ -96,6 +106,9 @@ record StoreRule(
         if (others.stream().anyMatch(other -> other.match() == Match.SAME)) {
             return new Verdict.Use(confirmed);
         }
+        if (isReplacingLostDatabase()) {
+            return new Verdict.Use(last.standing());
+        }
         List<Other> opponents = isSwitching() ? opponents() : different().toList();
         if (!opponents.isEmpty()) {
             return new Verdict.Refuse(opponents.getFirst().mark().address());
@@ -111,6 +124,20 @@ record StoreRule(
                 : new Verdict.Wait();
     }
 
+    /**
+     * Returns whether this node has used the cluster's database, and names a new one while no other
+     * member can use the old one. The node may then connect. The MySQL storage still serves its
+     * copy, and writes nothing into an unknown database until an operator decides.
+     */
+    boolean isReplacingLostDatabase() {
+        boolean hasChangedDatabase =
+                last.isConfirmed() && !last.isFolder() && !isFolder() && !isConfirmed();
+        return hasChangedDatabase
+                && hasCopy
+                && different().findAny().isPresent()
+                && different().allMatch(Other::hasLostDatabase);
+    }
+
     /** Returns whether this node is switching from its data folder to a database. */
     private boolean isSwitching() {
         return last.hasUsedFolder() && !isFolder();
@@ -124,8 +151,14 @@ record StoreRule(
         return others.stream().filter(other -> other.match() == Match.DIFFERENT);
     }
 
-    /** Returns the members with another store that no move into a database explains. */
+    /**
+     * Returns the members that use another store. A difference is expected, and does not count,
+     * while the cluster moves into a database or replaces a lost one.
+     */
     List<Other> opponents() {
+        if (isReplacingLostDatabase()) {
+            return List.of();
+        }
         return different().filter(other -> !isSeparatedByMove(other)).toList();
     }
 
@@ -155,7 +188,10 @@ record StoreRule(
         return members > voters.size() / 2;
     }
 
-    /** Of two addresses that equally many nodes name, that of the lowest node id wins. */
+    /**
+     * Returns whether this node names the store that most nodes name. In a tie, the store of the
+     * node with the lowest id wins.
+     */
     private boolean isMostNamed() {
         NavigableMap<NodeId, String> named = new TreeMap<>(Map.of(self, address));
         others.stream()

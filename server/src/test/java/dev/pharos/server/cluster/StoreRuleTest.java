@@ -5,6 +5,7 @@ import static dev.pharos.server.cluster.StoreMark.Standing.ASSUMED;
 import static dev.pharos.server.cluster.StoreMark.Standing.CONFIRMED;
 import static dev.pharos.server.cluster.StoreMark.Standing.MOVING;
 import static dev.pharos.server.cluster.StoreMark.Standing.NONE;
+import static dev.pharos.server.cluster.StoreMark.Standing.REVOKED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.NodeId;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** The decisions of the node b in a cluster of a, b and c. */
 final class StoreRuleTest {
     private static final List<NodeId> ALL = Stream.of("a", "b", "c").map(NodeId::new).toList();
-    private static final NodeAddress SOMEWHERE = new NodeAddress("127.0.0.1", 1);
+    private static final NodeAddress SELF = new NodeAddress("127.0.0.1", 2);
     private static final StoreMark OLD_RELEASE = new StoreMark(NONE, "0.3.0");
     private static final Verdict WAIT = new Verdict.Wait();
 
@@ -32,6 +33,15 @@ final class StoreRuleTest {
     }
 
     private static Verdict decide(String address, StoreMark last, StoreMark... marks) {
+        return rule(address, last, true, others(address, true, marks)).decide();
+    }
+
+    private static StoreRule rule(
+            String address, StoreMark last, boolean hasCopy, List<Other> others) {
+        return new StoreRule(ALL.get(1), address, last, hasCopy, ALL, others);
+    }
+
+    private static List<Other> others(String address, boolean areLive, StoreMark... marks) {
         List<Other> others = new ArrayList<>();
         for (StoreMark mark : marks) {
             Match match = mark.address().equals(address) ? Match.SAME : Match.DIFFERENT;
@@ -39,12 +49,12 @@ final class StoreRuleTest {
             others.add(
                     new Other(
                             ALL.get(2 * others.size()),
-                            SOMEWHERE,
-                            Optional.of(new StoreReport(mark, false, position, true))
+                            new NodeAddress("127.0.0.1", 1 + 2 * others.size()),
+                            Optional.of(new StoreReport(mark, false, position, areLive))
                                     .filter(_ -> !mark.equals(OLD_RELEASE)),
                             mark.isConfirmed() ? match : Match.UNKNOWN));
         }
-        return new StoreRule(ALL.get(1), address, last, ALL, others).decide();
+        return others;
     }
 
     private static Verdict use(Standing standing) {
@@ -99,6 +109,40 @@ final class StoreRuleTest {
         assertThat(decide(FOLDER, folder, moved, moved)).isEqualTo(use(CONFIRMED));
         assertThat(decide("x", moved, moved)).as("one is down").isEqualTo(use(MOVING));
         assertThat(decide("x", moved, moved, moved)).isEqualTo(use(CONFIRMED));
+    }
+
+    @Test
+    void onlyAMemberWithACopyMayNameANewDatabaseWhenTheOldOneIsLost() {
+        StoreMark old = at(CONFIRMED, "x");
+        List<Other> lost = others("y", false, old, old);
+        assertThat(rule("y", old, true, lost).decide()).isEqualTo(use(CONFIRMED));
+        assertThat(StoreFindings.between(SELF, rule("y", old, true, lost))).isEmpty();
+        assertThat(rule("y", old, false, lost).decide()).isEqualTo(refuse("x"));
+        assertThat(rule("y", StoreMark.NONE, false, lost).decide()).isEqualTo(refuse("x"));
+        assertThat(rule(FOLDER, old, true, lost).decide()).isEqualTo(refuse("x"));
+
+        List<Other> oneIsLive = List.of(others("y", true, old).getFirst(), lost.getLast());
+        assertThat(rule("y", old, true, oneIsLive).decide()).isEqualTo(refuse("x"));
+    }
+
+    @Test
+    void refusedDataFolderIsNotImportedAndStartsNoMove() {
+        StoreMark revoked = at(REVOKED, FOLDER);
+        assertThat(revoked.needsImport()).isFalse();
+        assertThat(decide("x", revoked, at(CONFIRMED, "x"))).isEqualTo(use(CONFIRMED));
+        assertThat(decide("y", revoked)).isEqualTo(WAIT);
+    }
+
+    @Test
+    void unfinishedMoveNamesAllMembersOnTheDataFolder() {
+        StoreMark folder = at(CONFIRMED, FOLDER);
+        List<Other> others = others(FOLDER, true, at(MOVING, "x"), folder);
+        assertThat(
+                        StoreFindings.between(SELF, rule(FOLDER, folder, false, others))
+                                .getFirst()
+                                .cause())
+                .contains("127.0.0.1:2", "127.0.0.1:3")
+                .doesNotContain("127.0.0.1:1");
     }
 
     @Test

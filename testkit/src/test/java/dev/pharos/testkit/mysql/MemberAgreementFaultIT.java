@@ -117,6 +117,40 @@ final class MemberAgreementFaultIT {
 
     @Test
     @Tag("all")
+    void memberWritesItsCopyIntoANewDatabaseWhenTheOldServerIsLost() throws IOException {
+        try (MariaDb lost = MariaDb.start(folder.resolve("lost"))) {
+            NacosDatabase.create(lost);
+            try (NodeCluster cluster = start(NacosDatabase.clusterFlags(lost))) {
+                NodeProcess first = cluster.nodes().get(0);
+                NodeProcess second = cluster.nodes().get(1);
+                NodeProcess last = cluster.nodes().get(2);
+                publish(first, "app", "1");
+                awaitContent(second, "app", "1");
+                lost.kill();
+
+                replace(last, url("staging"));
+                assertRefused(last, first, "/staging", "/nacos");
+
+                restart(first, url("staging"));
+                await().until(() -> doctor(first).contains("database-replaced"));
+                awaitContent(first, "app", "1");
+                assertStagingIsUntouched();
+
+                String data = first.folder().resolve("data").toString();
+                assertThat(Cli.run("database", "write-back", "--data", data).text())
+                        .contains("changes written: 1");
+                restart(second, url("staging"));
+                publish(second, "app", "2");
+                for (NodeProcess node : cluster.nodes()) {
+                    awaitContent(node, "app", "2");
+                    await().until(() -> !doctor(node).contains("store-"));
+                }
+            }
+        }
+    }
+
+    @Test
+    @Tag("all")
     void clusterMovesIntoADatabaseNodeByNode() throws IOException {
         try (NodeCluster cluster = start()) {
             NodeProcess first = cluster.nodes().get(0);
