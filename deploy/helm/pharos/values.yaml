@@ -62,7 +62,8 @@ drainSeconds: 45
 # deleted also keeps running for this long.
 minReadySeconds: 30
 # Longest time for which a deleted pod keeps running because another pod is down, and the majority
-# needs it. After that it stops, and the cluster refuses durable writes until one of them is back.
+# needs it. After that it stops, and the cluster refuses durable writes until one of the two pods
+# is back.
 majorityWaitSeconds: 86400
 # HTTPS, if the HTTP port refuses connections without TLS.
 probeScheme: HTTP

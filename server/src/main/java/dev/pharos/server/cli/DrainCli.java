@@ -72,7 +72,11 @@ final class DrainCli implements Callable<Integer> {
             Thread.sleep(MAJORITY_POLL);
             state = ClusterCli.post(node, PATH, Map.of());
         }
-        format.out().println(format.json() ? state.json() : "no member is left to wait for");
+        format.out()
+                .println(
+                        format.json()
+                                ? state.json()
+                                : "this node does not need to wait for another member");
     }
 
     private static String describe(JsonObject state) {

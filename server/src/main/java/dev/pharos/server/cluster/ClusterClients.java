@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -139,13 +140,17 @@ public final class ClusterClients implements ClientDirectory {
         var older = ClientQuery.PROGRAMS_OF_0_3;
         return request(node, ClientQuery.PROGRAMS.message(search), ClientQuery.PROGRAMS)
                 .exceptionallyCompose(
-                        _ ->
-                                ask(node, older.message(search), older)
-                                        .thenApply(
-                                                each ->
-                                                        each.isEmpty()
-                                                                ? List.of()
-                                                                : each.getFirst()));
+                        failure ->
+                                isRefusal(failure)
+                                        ? request(node, older.message(search), older)
+                                        : CompletableFuture.failedStage(failure))
+                .exceptionally(failure -> leaveOut(node, failure));
+    }
+
+    private static boolean isRefusal(Throwable failure) {
+        Throwable cause = StageFailures.cause(failure);
+        return !(cause instanceof TimeoutException
+                || cause instanceof PeerLink.UnreachableException);
     }
 
     @Override
@@ -200,14 +205,15 @@ public final class ClusterClients implements ClientDirectory {
     private <A> CompletionStage<List<A>> ask(NodeId node, byte[] message, ClientQuery<?, A> query) {
         return request(node, message, query)
                 .thenApply(List::of)
-                .exceptionally(
-                        failure -> {
-                            LOG.warn(
-                                    "node={} left out of a query to all nodes: {}",
-                                    node,
-                                    StageFailures.cause(failure).toString());
-                            return List.of();
-                        });
+                .exceptionally(failure -> leaveOut(node, failure));
+    }
+
+    private static <A> List<A> leaveOut(NodeId node, Throwable failure) {
+        LOG.warn(
+                "node={} left out of a query to all nodes: {}",
+                node,
+                StageFailures.cause(failure).toString());
+        return List.of();
     }
 
     private <A> CompletionStage<A> request(NodeId node, byte[] message, ClientQuery<?, A> query) {

@@ -185,8 +185,19 @@ public final class ClusterMaintenance implements Maintenance {
                         .toList();
         return voters.contains(observation.self().id())
                 && observation.own().trouble().kind() != NodeTrouble.Kind.LOG
-                && running.size() == voters.size() / 2
-                && running.contains(NodeTrouble.NONE); // otherwise the whole cluster is stopping
+                && isNeededForMajority(voters.size(), running);
+    }
+
+    /**
+     * Returns whether a member is down, and the majority would end without this node. If all
+     * running members report trouble, the whole cluster may be stopping, and they must not wait for
+     * each other. A member without its database does not report whether it is stopping.
+     *
+     * @param running the trouble of each other member that can vote now
+     */
+    static boolean isNeededForMajority(int voters, List<NodeTrouble> running) {
+        boolean isMemberDown = 1 + running.size() < voters;
+        return isMemberDown && running.size() == voters / 2 && running.contains(NodeTrouble.NONE);
     }
 
     private static FaultException refused(String cause, String remedy) {

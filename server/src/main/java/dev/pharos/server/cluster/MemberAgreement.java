@@ -14,7 +14,10 @@ import java.util.function.Function;
  * configurations, their shared settings, and whether their gRPC ports can be reached. Thread: any.
  */
 public final class MemberAgreement implements AutoCloseable {
-    /** Checks for which members may disagree without a finding, as their reports take a moment. */
+    /**
+     * A difference becomes a finding only after it has lasted for this many checks, because the
+     * reports of members take a moment to arrive.
+     */
     private static final int LASTING_CHECKS = 3;
 
     private final StoreAgreement store;

@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the shared settings in which other members differ from this node. Settings change only with
- * a restart, so this node asks each run of a member once. Members of release 0.3.0 are not asked.
+ * a restart, so this node asks a member once, and again after that member has restarted. Members of
+ * release 0.3.0 are not asked.
  *
  * <p>Thread: {@link #findings} one at a time; it blocks while members are asked.
  */

@@ -10,8 +10,9 @@ import java.util.TreeMap;
 
 /**
  * One comparison of this node's shared settings with those of another member: a question and its
- * answer. The question has this node's secrets, blinded. The answer has them blinded twice, the
- * other member's secrets blinded once, and its other values in clear.
+ * answer. Each member hides secrets with its own {@link BlindingKey}. The question has this node's
+ * secrets, hidden with this node's key. The answer has three parts: the same secrets hidden with
+ * both keys, the other member's secrets hidden with its key, and its other settings as plain text.
  *
  * <p>Fails: {@code RuntimeException} if a message is invalid.
  */

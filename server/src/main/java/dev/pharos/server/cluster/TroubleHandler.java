@@ -77,6 +77,9 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
 
     @Override
     public Optional<Fault> outageReason() {
+        if (membership.storeMismatch().isPresent() && !isLogUnfit(sources.member.diskTrouble())) {
+            return Optional.empty();
+        }
         return unreadyReason().filter(reason -> !drain.equals(Optional.of(reason)));
     }
 
@@ -152,13 +155,16 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
             return drained.map(fault -> new NodeTrouble(NodeTrouble.Kind.DRAIN, fault.message()))
                     .orElse(NodeTrouble.NONE);
         }
-        boolean isLogUnfit =
-                disk.or(this::removedReason)
-                        .or(sources.member::lag)
-                        .or(sources.member::isolation)
-                        .isPresent();
         return new NodeTrouble(
-                isLogUnfit ? NodeTrouble.Kind.LOG : NodeTrouble.Kind.STORE, reason.get().message());
+                isLogUnfit(disk) ? NodeTrouble.Kind.LOG : NodeTrouble.Kind.STORE,
+                reason.get().message());
+    }
+
+    private boolean isLogUnfit(Optional<Fault> disk) {
+        return disk.or(this::removedReason)
+                .or(sources.member::lag)
+                .or(sources.member::isolation)
+                .isPresent();
     }
 
     /**

@@ -138,7 +138,8 @@ final class LdapServers {
     }
 
     /**
-     * Connects, and binds as the account that searches; empty after it has called {@code failed}.
+     * Connects to a server, and logs in with the account that searches for users. If that fails, it
+     * passes the cause to {@code failed}, and returns empty.
      */
     private Optional<LDAPConnection> open(Server server, BiConsumer<Server, String> failed) {
         LDAPURL url = server.url();

@@ -317,8 +317,6 @@ public enum FindingKind {
             "open this port beside the HTTP port in firewalls and containers, and let proxies"
                     + " pass it on as TCP (deploy/nginx.conf)",
             "请在防火墙和容器中与 HTTP 端口一起开放此端口，并让代理以 TCP 方式转发（deploy/nginx.conf）"),
-
-    // Security.
     MEMBER_GRPC_UNREACHABLE(
             "member-grpc-unreachable",
             "the gRPC port {port} of {place} cannot be reached from {members}. Clients of Nacos"
@@ -327,6 +325,8 @@ public enum FindingKind {
             "open port {port} in the firewall of {place}, or publish it from its container, for"
                     + " clients and for the other members",
             "请在 {place} 的防火墙中对客户端和其他成员开放端口 {port}，或从其容器中发布该端口"),
+
+    // Security.
     CERTIFICATE_NOT_YET_VALID(
             "certificate-expires",
             "the certificate is not valid before {time}",
@@ -483,8 +483,11 @@ public enum FindingKind {
             "node {place} is configured for {own}, but the cluster keeps its configurations in"
                     + " {cluster}. That node is not ready, and serves no configurations",
             "{place} 配置的存储是{own}，而集群的配置保存在{cluster}。该节点未就绪，不提供任何配置",
-            "give {place} the database settings of the other members, and restart it",
-            "请为 {place} 设置与其他成员相同的数据库配置，然后重启它"),
+            "give {place} the database settings of the other members, and restart it. If the"
+                    + " cluster uses the data folder, remove these settings, or set"
+                    + " EMBEDDED_STORAGE=embedded beside the variables of a container",
+            "请为 {place} 设置与其他成员相同的数据库配置，然后重启它。如果集群使用数据目录，请删除这些配置，"
+                    + "或在容器的环境变量中加上 EMBEDDED_STORAGE=embedded"),
     STORES_SPLIT(
             "store-differs",
             "{place} serves configurations from {theirs}, and {node} serves them from {ours}."
@@ -614,7 +617,8 @@ public enum FindingKind {
             "请在所有成员上设置相同的值，并重启修改过的成员"),
     SECURITY_DIFFERS(
             "security-differs",
-            "{place} has {values}. One member may allow what the other members refuse",
+            "the setting {place} differs between the members: it is {values}. One member may"
+                    + " allow what the other members refuse",
             "{place} 不一致：{values}。某个成员可能允许其他成员拒绝的访问",
             "set the same value on all members now, and restart the ones that you changed",
             "请立即在所有成员上设置相同的值，并重启修改过的成员"),

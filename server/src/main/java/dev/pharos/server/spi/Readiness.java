@@ -11,7 +11,10 @@ public interface Readiness {
     /** Returns why clients should use another node: this one is sick, drained or removed. */
     Optional<Fault> unreadyReason();
 
-    /** Returns why this node is not ready, unless the only reason is a drain. */
+    /**
+     * Returns why this node is not ready. A drain does not count, and neither does a store of
+     * configurations that is not the cluster's store, because the node still has all services.
+     */
     default Optional<Fault> outageReason() {
         return unreadyReason();
     }

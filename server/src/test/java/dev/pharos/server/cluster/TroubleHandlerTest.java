@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.TestCluster.TestNode;
+import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.spi.MemberHealth;
 import dev.pharos.server.spi.RaftControl;
 import java.io.IOException;
@@ -158,6 +159,39 @@ final class TroubleHandlerTest {
 
         nodes.getFirst().refusal = DATABASE_DOWN; // no node is left that would serve clients
         await().until(() -> !maintenance.holdsMajority());
+    }
+
+    @Test
+    void doesNotHoldTheMajorityOfTwoMembersThatBothRun() {
+        assertThat(ClusterMaintenance.isNeededForMajority(2, List.of(NodeTrouble.NONE))).isFalse();
+        assertThat(ClusterMaintenance.isNeededForMajority(3, List.of(NodeTrouble.NONE))).isTrue();
+    }
+
+    @Test
+    void nodeWithAnotherStoreIsNotReadyButStillAnswersForServices() {
+        SickNode odd = nodes.getLast();
+        var confirmed = new StoreMark(StoreMark.Standing.CONFIRMED, StoreMark.FOLDER);
+        var right = new StoreAgreement(cluster.runtime(), StoreMark.FOLDER, confirmed, _ -> {});
+        var wrong = new StoreAgreement(cluster.runtime(), "db", StoreMark.NONE, _ -> {});
+        try (MemberAgreement _ = compare(nodes.getFirst(), right);
+                MemberAgreement _ = compare(odd, wrong)) {
+            await().until(
+                            () -> {
+                                wrong.compare(_ -> false);
+                                return wrong.mismatch().isPresent();
+                            });
+            odd.refusal = wrong.mismatch().map(Fault.class::cast);
+            await().during(STEADY)
+                    .until(() -> !odd.isReady() && odd.handler.outageReason().isEmpty());
+
+            odd.disk = DISK_FULL;
+            assertThat(odd.handler.outageReason()).isPresent();
+        }
+    }
+
+    private MemberAgreement compare(SickNode one, StoreAgreement store) {
+        return new MemberAgreement(
+                cluster.runtime(), one.node.membership(), store, List.of(), new FindingRegistry());
     }
 
     private static Optional<Fault> fault(String cause) {

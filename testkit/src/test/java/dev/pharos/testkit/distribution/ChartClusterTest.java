@@ -274,7 +274,8 @@ final class ChartClusterTest {
         await().during(Duration.ofSeconds(10)).failFast(hook::isDone).until(() -> !hook.isDone());
         awaitPublished(pods.getFirst(), "while the hook waits");
         pods.set(1, chart.start(down.home(), down.place()));
-        assertThat(hook.get().text()).contains("the majority needs this node", "left to wait for");
+        assertThat(hook.get().text())
+                .contains("the majority needs this node", "does not need to wait");
     }
 
     @Test

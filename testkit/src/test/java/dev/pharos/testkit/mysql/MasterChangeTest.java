@@ -134,7 +134,7 @@ final class MasterChangeTest {
         try (DatabaseProxy proxy = DatabaseProxy.start(first.port());
                 StorageNode node = StorageNode.start(behind(proxy));
                 MysqlHistoryStore history = new MysqlHistoryStore(behind(proxy), fault -> fault)) {
-            node.log().lead(history);
+            node.log().reconnectOnServerChange(history);
             publish(node, "a", "one");
             assertThat(history.load(1)).isPresent();
             awaitCopied("one");

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Posts messages to addresses in the allowed networks, and judges the answers. */
 public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, Duration timeout)
@@ -39,7 +40,10 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
         try {
             ReceiverResponse response =
                     new HttpPost(runtime, this::isAllowed, timeout).send(message);
-            boolean mayBeContent = webhook.format() != Webhook.Format.JSON && response.isVerdict();
+            boolean mayBeContent =
+                    webhook.format() != Webhook.Format.JSON
+                            && response.isVerdict()
+                            && !isBusy(webhook.format(), response);
             return failure(webhook.format(), response)
                     .map(reason -> withoutSecrets(reason, webhook))
                     .map(reason -> new Failure(reason, mayBeContent, response.retryAfter()));
@@ -93,6 +97,25 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
         return status / 100 == 2
                 ? error
                 : Optional.of("status " + status + error.map(text -> ": " + text).orElse(""));
+    }
+
+    /** Returns whether the body has the code of a rate limit, or of a service that is busy. */
+    private static boolean isBusy(Webhook.Format format, ReceiverResponse response) {
+        return switch (format) {
+            case JSON, SLACK -> false;
+            case DINGTALK ->
+                    hasCode(response, "errcode", Set.of("-1", "90030", "130101", "410100"));
+            case WECOM -> hasCode(response, "errcode", Set.of("-1", "45009", "45033"));
+            case FEISHU -> hasCode(response, "code", Set.of("9499", "11232"));
+        };
+    }
+
+    private static boolean hasCode(ReceiverResponse response, String codeName, Set<String> codes) {
+        try {
+            return Json.parse(response.body()).scalar(codeName).filter(codes::contains).isPresent();
+        } catch (InvalidJsonException | FaultException _) {
+            return false;
+        }
     }
 
     /** DingTalk, Feishu and WeCom report failures and rate limits with status 200 and a code. */

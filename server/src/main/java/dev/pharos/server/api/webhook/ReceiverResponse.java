@@ -24,7 +24,10 @@ record ReceiverResponse(int status, String body, Duration retryAfter) {
     private static final Duration RETRY_AFTER_MAX = Duration.ofHours(1);
     private static final Pattern RETRY_AFTER = Pattern.compile("retry-after:\\s*+(\\d{1,18})");
 
-    /** Returns whether the receiver has judged the message, and was neither busy nor broken. */
+    /**
+     * Returns whether the status says that the receiver has read the message, and has accepted or
+     * refused it. A timeout, a rate limit and a server error say nothing about the message.
+     */
     boolean isVerdict() {
         return status / 100 == 2 || (status / 100 == 4 && status != 408 && status != 429);
     }

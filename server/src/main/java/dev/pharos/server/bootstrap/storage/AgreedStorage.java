@@ -73,7 +73,8 @@ public record AgreedStorage(DurableStorage storage, ClusterRuntime cluster)
         if (!cluster.store().isFolder() || mismatch().isPresent()) {
             return mismatch();
         }
-        // Without a leader, the reason for that tells the operator more.
+        // If the cluster has no leader, the refusal says why. That helps the operator more than
+        // the message that the store is not confirmed yet.
         return cluster.store().refusal().map(own -> cluster.view().now().refusal().orElse(own));
     }
 

@@ -198,7 +198,7 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
                                         .map(ClusterStore.class::cast)
                                         .orElse(ClusterStore.STANDALONE)));
         options.hints().ifPresent(configs::exchange);
-        configs.lead(historyStore);
+        configs.reconnectOnServerChange(historyStore);
         return configs;
     }
 }

@@ -18,10 +18,10 @@ import org.slf4j.LoggerFactory;
  * Delivers one batch of events, usually as one message.
  *
  * <p>Chat services refuse a message if a name in it looks like a link or a forbidden word. Their
- * error codes for that are not all documented, so a refusal is tested instead. The next message
- * only counts the events. If the service accepts that, each kind of event is sent once more in a
- * message of its own, and is given up if it is refused again. So one bad name blocks neither later
- * events nor the news of an outage.
+ * error codes for that are not all documented, so this class finds out whether the text caused a
+ * refusal. The next message only counts the events. If the service accepts that, each kind of event
+ * is sent once more in a message of its own, and is given up if it is refused again. So one bad
+ * name blocks neither later events nor the news of an outage.
  *
  * <p>Thread: one at a time.
  */

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Checks that the database at the end of a connection is the cluster's store. It only reads, so a
- * node with a wrong URL leaves nothing in that database.
+ * Checks that the database that this node is connected to is the cluster's store. It only reads, so
+ * a node with a wrong URL leaves nothing in that database.
  *
  * <p>Thread: the log's.
  */
@@ -69,7 +69,8 @@ final class ClusterStoreCheck {
                     here.operation().isPresent()
                             && position.operation().isPresent()
                             && !here.operation().equals(position.operation());
-            // A replica may lag, and cannot take the writes that would make it diverge.
+            // A read-only server is accepted even if it lacks the change. It may be a replica that
+            // is behind, and this node cannot write anything wrong into it.
             return (here.revision() >= position.revision() && !isOtherChange)
                     || !ChangeLog.isWritable(session);
         } finally {

@@ -65,7 +65,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
      */
     private static final Duration SILENT_MAX = Duration.ofMillis(2500);
 
-    /** Checks for which a hiccup of the database may last without a finding. */
+    /** Trouble with the database becomes a finding after it has lasted for this many checks. */
     private static final int LASTING_CHECKS = 2;
 
     private static final Duration START_MAX = Duration.ofMinutes(2);
@@ -232,7 +232,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
     }
 
     /** Makes the store of former versions follow this log to another server from now on. */
-    public void lead(MysqlHistoryStore history) {
+    public void reconnectOnServerChange(MysqlHistoryStore history) {
         connectionListener = history::reconnect;
     }
 

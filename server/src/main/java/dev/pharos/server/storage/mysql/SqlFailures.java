@@ -103,8 +103,9 @@ final class SqlFailures {
     }
 
     /**
-     * Returns whether a proxy reports trouble with its own connection, so that a commit may have
-     * happened. ProxySQL passes on the numbers of the client library, and has its own from 9001.
+     * Returns whether a proxy reports that its connection to the database has failed. A commit may
+     * have happened in that case. ProxySQL reports this with an error code of the MySQL client
+     * library (2000 to 2999), or with one of its own codes (from 9001).
      */
     private static boolean isOfProxy(SQLException e) {
         int thousands = e.getErrorCode() / 1000;

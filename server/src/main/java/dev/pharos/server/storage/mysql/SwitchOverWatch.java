@@ -18,7 +18,7 @@ final class SwitchOverWatch implements AutoCloseable {
     private final NodeRuntime runtime;
     private final Connector connector;
 
-    /** The server at the end of the log's connection, as it was when that was opened. */
+    /** The server that the log is connected to, as it described itself when the log connected. */
     private volatile Optional<Server> connected = Optional.empty();
 
     private volatile boolean hasSwitched;

@@ -113,6 +113,21 @@ final class HttpWebhookSenderTest {
     }
 
     @Test
+    void doesNotBlameTheContentForARateLimit() {
+        assertThat(mayBeContent(Format.DINGTALK, "{\"errcode\":410100}")).isFalse();
+        assertThat(mayBeContent(Format.WECOM, "{\"errcode\":45009}")).isFalse();
+        assertThat(mayBeContent(Format.FEISHU, "{\"code\":11232}")).isFalse();
+        assertThat(mayBeContent(Format.DINGTALK, "{\"errcode\":430101}")).isTrue();
+    }
+
+    private boolean mayBeContent(Format format, String answer) {
+        receiver.answer(200, answer);
+        return sender.send(webhook(receiver.url("/send"), format, ""), ONE)
+                .orElseThrow()
+                .mayBeContent();
+    }
+
+    @Test
     void takesAnErrorCodeWithStatus200ForAFailure() {
         String url = receiver.url("/send?key=t0ken-t0ken");
         receiver.answer(200, "{\"errcode\":45009,\"errmsg\":\"too often: t0ken-t0ken\"}");
