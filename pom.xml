@@ -324,7 +324,9 @@
                         </includes>
                         <excludedGroups>${tests.excluded}</excludedGroups>
                         <groups>${tests.included}</groups>
-                        <argLine>-Xmx768m -XX:+UseSerialGC ${tests.compiler} -Dtests.long=${tests.long} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+                        <!-- All nodes of one JVM share the election timer of the Raft library. A node that stops during a
+                             pre-vote can block one of its threads for good, so the timer needs spare threads. -->
+                        <argLine>-Xmx768m -XX:+UseSerialGC -Djraft.timer.global_election_timer_workers=64 ${tests.compiler} -Dtests.long=${tests.long} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
                         <trimStackTrace>false</trimStackTrace>
                     </configuration>
                 </plugin>

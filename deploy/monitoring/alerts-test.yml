@@ -99,6 +99,20 @@ tests:
             exp_annotations:
               summary: a has little memory left for config. Raise JVM_XMX.
 
+  - name: members that disagree raise their own alert
+    interval: 1m
+    input_series:
+      - { series: 'pharos_findings{job="pharos", instance="a", code="security-differs"}', values: 1x20 }
+    alert_rule_test:
+      - { alertname: PharosMembersDisagree, eval_time: 1m }
+      - { alertname: PharosFinding, eval_time: 15m }
+      - alertname: PharosMembersDisagree
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: pharos, code: security-differs }
+            exp_annotations:
+              summary: pharos reports security-differs. pharos doctor names the nodes.
+
   - name: each finding raises one alert, and a short one none
     interval: 1m
     input_series:

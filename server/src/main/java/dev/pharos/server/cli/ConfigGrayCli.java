@@ -147,7 +147,8 @@ final class ConfigGrayCli implements Callable<Integer> {
         format.line("stopped the gray release of " + options);
         if (new StoredConfigs(ops).find(options.key()).isEmpty()) {
             format.note(
-                    "pharos: warning: the configuration has no content for all clients, so the former gray clients now get no content");
+                    "pharos: warning: the configuration has no content for all clients, so the"
+                            + " former gray clients now get no content");
         }
         new GrayWarnings(ops).of(options.key()).forEach(format::note);
     }

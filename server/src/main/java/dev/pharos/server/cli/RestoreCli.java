@@ -76,7 +76,10 @@ final class RestoreCli implements Callable<Integer> {
                 format.err()
                         .println(
                                 "the users, roles and permissions of the backup were not restored;"
-                                        + " the node takes them from its database at the next start. If the database has no accounts, or if this node has no database, repeat the command without --keep-database");
+                                        + " the node takes them from its database at the next"
+                                        + " start. If the database has no accounts, or if this"
+                                        + " node has no database, repeat the command without"
+                                        + " --keep-database");
             }
             format.err().println(backupSummary.describeSafeguards());
         }

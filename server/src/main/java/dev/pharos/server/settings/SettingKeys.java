@@ -158,10 +158,10 @@ public final class SettingKeys {
                             "",
                             SECRET,
                             "Shared secret with which the nodes of the cluster authenticate each"
-                                    + " other. Without it, any process at a listed address is accepted"
-                                    + " as a node. With the value generate, the node that forms the"
-                                    + " cluster generates the secret, and pharos cluster token prints"
-                                    + " it there for the other nodes.");
+                                    + " other. Without it, any process at a listed address is"
+                                    + " accepted as a node. With the value generate, the node"
+                                    + " that forms the cluster generates the secret, and pharos"
+                                    + " cluster token prints it there for the other nodes.");
     public static final SettingKey<Integer> PEER_PORT_OFFSET =
             CLUSTER.shared(EQUAL)
                     .integer(
@@ -169,8 +169,8 @@ public final class SettingKeys {
                             -1000,
                             "-65535..65535",
                             "Offset of the port for other nodes from server.port, the same on all"
-                                    + " nodes. The parameter ?raft_port= in the list of nodes overrides"
-                                    + " it for one node.");
+                                    + " nodes. The parameter ?raft_port= in the list of nodes"
+                                    + " overrides it for one node.");
 
     private static final SettingGroup ACCOUNTS = new SettingGroup("Accounts");
     public static final SettingKey<Boolean> AUTH_CLIENTS =
@@ -179,8 +179,8 @@ public final class SettingKeys {
                             "nacos.core.auth.enabled",
                             false,
                             "Requires a login from clients, over gRPC and HTTP, for the APIs v1 and"
-                                    + " v2, and for backups. Without it, anybody who reaches the ports"
-                                    + " can read and change configurations and services.",
+                                    + " v2, and for backups. Without it, anybody who reaches the"
+                                    + " ports can read and change configurations and services.",
                             "nacos.auth.enable");
     public static final SettingKey<Boolean> AUTH_ADMIN =
             ACCOUNTS.shared(GUARD)
@@ -204,8 +204,8 @@ public final class SettingKeys {
                             true,
                             "Creates the administrator nacos at the first start of the cluster, and"
                                     + " shows its random password on the terminal. With false, the"
-                                    + " first call of POST /v3/auth/user/admin creates it, as in Nacos:"
-                                    + " whoever is first is the administrator.");
+                                    + " first call of POST /v3/auth/user/admin creates it, as in"
+                                    + " Nacos: whoever is first is the administrator.");
     public static final SettingKey<String> TOKEN_KEY =
             ACCOUNTS.shared(GUARD)
                     .text(
@@ -535,9 +535,9 @@ public final class SettingKeys {
                                     true,
                                     false),
                             "Networks that health checks and UDP pushes may be sent to. ! before a"
-                                    + " network excludes it, and the smallest network that contains an"
-                                    + " address decides. Instances elsewhere keep their health; clients"
-                                    + " elsewhere poll.");
+                                    + " network excludes it, and the smallest network that"
+                                    + " contains an address decides. Instances elsewhere keep"
+                                    + " their health; clients elsewhere poll.");
     public static final SettingKey<Integer> METADATA_MAX =
             SERVICES.shared(EQUAL)
                     .integer(
@@ -591,10 +591,10 @@ public final class SettingKeys {
                             "30s",
                             "1s..1h",
                             "When a node fails, time for which instances of its gRPC clients stay"
-                                    + " visible until the clients have reconnected to another node. It"
-                                    + " begins with the node's last report, up to 2 s before the"
-                                    + " failure. While clients keep returning, it lasts up to ten times"
-                                    + " as long.",
+                                    + " visible until the clients have reconnected to another"
+                                    + " node. It begins with the node's last report, up to 2 s"
+                                    + " before the failure. While clients keep returning, it"
+                                    + " lasts up to ten times as long.",
                             "pharos.registry.away-grace");
     public static final SettingKey<Duration> INITIAL_STATE_TIMEOUT =
             SERVICES.duration(
@@ -621,8 +621,8 @@ public final class SettingKeys {
                             1000,
                             "0..20000",
                             "Maximum number of instances of one service that are not registered but"
-                                    + " have settings of an operator. Beyond it, the settings of the"
-                                    + " longest absent instances are removed first.",
+                                    + " have settings of an operator. Beyond it, the settings of"
+                                    + " the longest absent instances are removed first.",
                             "pharos.registry.amendments-idle-max");
 
     private static final SettingGroup DNS = new SettingGroup("DNS");
@@ -1017,7 +1017,8 @@ public final class SettingKeys {
                             "nacos.prometheus.metrics.enabled",
                             false,
                             "Serves the instances at /prometheus, for the HTTP service discovery of"
-                                    + " Prometheus. Where clients need a login, it takes HTTP Basic.");
+                                    + " Prometheus. Where clients need a login, it takes HTTP"
+                                    + " Basic.");
 
     private static final SettingGroup GRPC = new SettingGroup("gRPC");
     public static final SettingKey<Long> GRPC_MESSAGE_MAX =
@@ -1027,8 +1028,8 @@ public final class SettingKeys {
                             "10MB",
                             "64KB..1GB",
                             "Maximum size of a message from a gRPC client. Above 10MB, the node may"
-                                    + " also send messages of this size, so clients must accept them"
-                                    + " (their setting"
+                                    + " also send messages of this size, so clients must accept"
+                                    + " them (their setting"
                                     + " nacos.remote.client.grpc.maxinbound.message.size).",
                             "nacos.remote.server.grpc.maxinbound.message.size");
     public static final SettingKey<Integer> GRPC_CALLS_MAX =

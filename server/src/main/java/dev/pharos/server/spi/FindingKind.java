@@ -452,8 +452,8 @@ public enum FindingKind {
     PROTECTION_LOST(
             "protection-lost",
             "the database records that the namespace {place} is protected, but the cluster does"
-                    + " not. The data folders were lost, or an older backup or dump was restored. The"
-                    + " namespace stays protected, and no role is exempt",
+                    + " not. The data folders were lost, or an older backup or dump was restored."
+                    + " The namespace stays protected, and no role is exempt",
             "数据库记录命名空间 {place} 受保护，但集群中没有该记录。原因是数据目录丢失，或恢复了较旧的备份或转储。该命名空间继续受保护，且没有豁免角色",
             "run `pharos namespace protect {place}` with its exempt roles, or `pharos namespace"
                     + " unprotect {place}`",
@@ -462,8 +462,8 @@ public enum FindingKind {
     SYNTAX_CHECK_LOST(
             "syntax-check-lost",
             "the database records that the namespace {place} checks the syntax, but the cluster"
-                    + " does not. The data folders were lost, or an older backup or dump was restored."
-                    + " The check stays on",
+                    + " does not. The data folders were lost, or an older backup or dump was"
+                    + " restored. The check stays on",
             "数据库记录命名空间 {place} 启用了语法检查，但集群中没有该记录。原因是数据目录丢失，或恢复了较旧的备份或转储。语法检查继续生效",
             "confirm the check with `pharos namespace check-syntax {place}`, or add --off to end"
                     + " it",
@@ -583,22 +583,24 @@ public enum FindingKind {
                     + " restored)",
             "数据库连同其中的账号回退到了较早的状态，丢失了这些修改（落后的从库成了主库，或恢复了较旧的转储）",
             "the lost versions are in the folder set-aside of the data folder. Import each zip file"
-                    + " with `pharos config import FILE --namespace ID --policy overwrite --apply --force`; its"
-                    + " name begins with the ID. The subfolder gray has gray releases, to publish again"
-                    + " by hand. This finding ends after a day",
+                    + " with `pharos config import FILE --namespace ID --policy overwrite --apply"
+                    + " --force`; its name begins with the ID. The subfolder gray has gray"
+                    + " releases, to publish again by hand. This finding ends after a day",
             "丢失的版本保存在数据目录的 set-aside 中。请用 `pharos config import FILE --namespace ID --policy"
-                    + " overwrite --apply --force` 导入每个 zip 文件，文件名以 ID 开头。子目录 gray 中是灰度版本，需要手动重新发布。此提示一天后消失"),
+                    + " overwrite --apply --force` 导入每个 zip 文件，文件名以 ID 开头。子目录 gray"
+                    + " 中是灰度版本，需要手动重新发布。此提示一天后消失"),
     VERSIONS_DROPPED(
             "changes-lost",
             "after an operator's decision, the database lacks versions of {count}"
                     + " configurations that this node served",
             "按运维人员的决定，数据库中已没有本节点提供过的 {count} 个配置的版本",
             "these versions are in the folder set-aside of the data folder. Import each zip file"
-                    + " with `pharos config import FILE --namespace ID --policy overwrite --apply --force`; its"
-                    + " name begins with the ID. The subfolder gray has gray releases, to publish again"
-                    + " by hand. This finding ends after a day",
+                    + " with `pharos config import FILE --namespace ID --policy overwrite --apply"
+                    + " --force`; its name begins with the ID. The subfolder gray has gray"
+                    + " releases, to publish again by hand. This finding ends after a day",
             "这些版本保存在数据目录的 set-aside 中。请用 `pharos config import FILE --namespace ID --policy"
-                    + " overwrite --apply --force` 导入每个 zip 文件，文件名以 ID 开头。子目录 gray 中是灰度版本，需要手动重新发布。此提示一天后消失"),
+                    + " overwrite --apply --force` 导入每个 zip 文件，文件名以 ID 开头。子目录 gray"
+                    + " 中是灰度版本，需要手动重新发布。此提示一天后消失"),
 
     // The node and its machine.
     SETTING_UNKNOWN(

@@ -127,7 +127,9 @@ record FeatureSteps(Api api, Model model, Choices choose) {
         String card =
                 "{\"name\":\""
                         + name
-                        + "\",\"version\":\"1\",\"url\":\"http://127.0.0.1\",\"preferredTransport\":\"JSONRPC\",\"protocolVersion\":\"0.3.0\"}";
+                        + "\",\"version\":\"1\",\"url\":\"http://127.0.0.1\","
+                        + "\"preferredTransport\":\"JSONRPC\","
+                        + "\"protocolVersion\":\"0.3.0\"}";
         api.request(exists ? "DELETE" : "POST", AGENTS)
                 .with("namespaceId", PROD)
                 .with(exists ? "agentName" : "agentCard", exists ? name : card)

@@ -406,8 +406,9 @@ record Reads(Api api, Store store, Model model) {
                         database.rows(
                                 "SELECT tenant_id, data_id, content, md5, type, app_name, c_desc,"
                                         + " (SELECT GROUP_CONCAT(tag_name ORDER BY nid) FROM"
-                                        + " config_tags_relation t WHERE t.id = c.id) FROM config_info"
-                                        + " c WHERE group_id = 'G' AND data_id NOT LIKE 'cipher-%'"))
+                                        + " config_tags_relation t WHERE t.id = c.id) FROM"
+                                        + " config_info c WHERE group_id = 'G' AND data_id NOT"
+                                        + " LIKE 'cipher-%'"))
                 .as("table config_info")
                 .containsExactlyInAnyOrderElementsOf(rows);
         assertThat(

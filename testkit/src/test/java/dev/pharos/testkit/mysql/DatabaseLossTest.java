@@ -201,10 +201,8 @@ final class DatabaseLossTest {
         assertThat(read(second, "a").statusCode()).isEqualTo(404);
         assertThat(health(first)).contains("changes-lost", "versions of 2 configurations");
         assertThat(SetAside.contents(first))
-                .containsExactly(
-                        entry("g/a", "only copy"),
-                        entry("g/a.tag_blue", "gray"),
-                        entry("g/b", "goes on"));
+                .containsExactly(entry("g/a", "only copy"), entry("g/b", "goes on"));
+        assertThat(SetAside.grays(first)).contains("gray");
     }
 
     @Test

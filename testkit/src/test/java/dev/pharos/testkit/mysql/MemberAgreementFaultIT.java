@@ -74,7 +74,8 @@ final class MemberAgreementFaultIT {
                                         assertThat(doctor(node))
                                                 .contains(
                                                         "security-differs"
-                                                                + " (nacos.core.auth.admin.enabled) "
+                                                                + " (nacos.core.auth"
+                                                                + ".admin.enabled) "
                                                                 + " URGENT",
                                                         "false on " + odd.address(),
                                                         "security-differs (" + key + ")",

@@ -119,7 +119,8 @@ final class ServerVariantsTest {
                         server.rows(
                                 "nacos",
                                 "SELECT DISTINCT table_name FROM information_schema.statistics"
-                                        + " WHERE table_schema = 'nacos' AND index_name = 'PRIMARY'"))
+                                        + " WHERE table_schema = 'nacos' AND index_name ="
+                                        + " 'PRIMARY'"))
                 .containsExactlyInAnyOrderElementsOf(server.rows("nacos", "SHOW TABLES"));
     }
 }

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -16,6 +18,19 @@ import java.util.zip.ZipInputStream;
 /** Reads the versions that a node has set aside. */
 final class SetAside {
     private SetAside() {}
+
+    /** Returns the texts of the files with gray releases. */
+    static List<String> grays(NodeProcess node) {
+        List<String> texts = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(node.folder().resolve("data/set-aside"))) {
+            for (Path file : files.filter(one -> one.toString().endsWith(".txt")).toList()) {
+                texts.add(Files.readString(file));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return texts;
+    }
 
     /** Returns the contents by group and data id; of several versions, the newest. */
     static Map<String, String> contents(NodeProcess node) {

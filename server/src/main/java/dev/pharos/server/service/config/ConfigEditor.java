@@ -147,7 +147,10 @@ public record ConfigEditor(
                                             new Fault.Unavailable(
                                                     "configuration "
                                                             + conflict.key()
-                                                            + " was not changed. Other writers keep changing it, or this node has not yet seen a change made by SQL",
+                                                            + " was not changed. Other writers"
+                                                            + " keep changing it, or this node"
+                                                            + " has not yet seen a change made by"
+                                                            + " SQL",
                                                     "try again in 30 seconds"));
                         });
     }
@@ -194,7 +197,8 @@ public record ConfigEditor(
                             problem.get().shownFor(key).reason(),
                             "a content that parses, because the namespace "
                                     + key.namespace().id()
-                                    + " checks the syntax. To publish it anyway, make a change request with --force");
+                                    + " checks the syntax. To publish it anyway, make a change"
+                                    + " request with --force");
             throw writer.logRefused(caller, key, new FaultException(fault));
         }
     }

@@ -265,8 +265,8 @@ public final class InstanceService {
                                     if (heartbeats.isEmpty() && listed.get().isPresent()) {
                                         LOG.warn(
                                                 "not deregistered, because a gRPC client owns it"
-                                                        + " (pharos service disable stops calls to it):"
-                                                        + " service={} instance={} by={}",
+                                                        + " (pharos service disable stops calls"
+                                                        + " to it): service={} instance={} by={}",
                                                 service,
                                                 kept.get().address(),
                                                 caller);

@@ -173,13 +173,16 @@ public record ProtectionService(
         List<String> notices = new ArrayList<>();
         notices.add(
                 "Direct writes are refused on every API, also those without a login. Programs that"
-                        + " publish here (pipelines, Dubbo, Sentinel), and MCP servers and agents that"
-                        + " register their endpoints, have to log in as a user of an exempt role, with"
-                        + " the permission to write here.");
+                        + " publish here (pipelines, Dubbo, Sentinel), and MCP servers and agents"
+                        + " that register their endpoints, have to log in as a user of an exempt"
+                        + " role, with the permission to write here.");
         notices.add(
                 hasDatabase
-                        ? "Protection does not stop changes made by SQL, or by a Nacos that uses the same tables."
-                        : "If you move to MySQL storage, protection will not stop changes made by SQL, or by a Nacos that uses the same tables.");
+                        ? "Protection does not stop changes made by SQL, or by a Nacos that"
+                                + " uses the same tables."
+                        : "If you move to MySQL storage, protection will not stop changes"
+                                + " made by SQL, or by a Nacos that"
+                                + " uses the same tables.");
         protection.exemptRoles().stream()
                 .filter(role -> !log.access().isKnownRole(role))
                 .forEach(role -> notices.add("No user has the role " + role + " yet."));
