@@ -11,6 +11,7 @@ import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.service.config.ChangePlanner;
 import dev.pharos.server.service.config.ConfigEdit;
 import dev.pharos.server.service.config.ConfigTypes;
+import dev.pharos.server.service.config.ProposedEdit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,7 @@ final class EditsJson {
 
     static ChangePlanner.Edits read(
             JsonObject body, Namespace namespace, Predicate<ConfigKey> forced) {
-        List<ConfigEdit> edits = new ArrayList<>();
+        List<ProposedEdit> edits = new ArrayList<>();
 
         for (JsonObject one : body.objects("changes")) {
             for (String name : one.names()) {
@@ -61,10 +62,10 @@ final class EditsJson {
         return new ChangePlanner.Edits(edits, forced, false);
     }
 
-    private static ConfigEdit edit(ConfigKey key, JsonObject one) {
+    private static ProposedEdit edit(ConfigKey key, JsonObject one) {
         Optional<ConfigCommand.Expected> expected =
                 one.text("baseMd5").map(md5 -> new ConfigCommand.Expected(md5, true));
-        List<ConfigEdit> named = new ArrayList<>();
+        List<ProposedEdit> named = new ArrayList<>();
         if (one.flag("remove", false)) {
             named.add(new ConfigEdit.Remove(key, expected));
         }
@@ -75,7 +76,7 @@ final class EditsJson {
                 .ifPresent(
                         from ->
                                 named.add(
-                                        new ConfigEdit.Copy(
+                                        new ProposedEdit.Copy(
                                                 key,
                                                 Namespace.of(from),
                                                 one.text("fromMd5"),

@@ -28,8 +28,8 @@ import dev.pharos.server.api.transfer.ImportPreview;
 import dev.pharos.server.api.transfer.TransferEndpoints;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.service.config.ChangePlanner;
-import dev.pharos.server.service.config.ConfigEdit;
 import dev.pharos.server.service.config.ConfigImportService;
+import dev.pharos.server.service.config.ProposedEdit;
 import dev.pharos.server.service.review.RequestService;
 import java.util.List;
 import java.util.Optional;
@@ -231,7 +231,7 @@ public record RequestEndpoints(
                         namespace, request.get(TransferEndpoints.POLICY), "");
         ImportPreview preview =
                 transfers.preview(request.get(TransferEndpoints.ARCHIVE), request.caller(), target);
-        List<ConfigEdit> edits = preview.edits();
+        List<ProposedEdit> edits = preview.edits();
         ChangeRequest created =
                 requests.create(
                                 request.caller(),

@@ -7,9 +7,9 @@ import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.ResultCode;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.api.transfer.TransferOutcome.Refusal;
-import dev.pharos.server.service.config.ConfigEdit;
 import dev.pharos.server.service.config.ImportStep;
 import dev.pharos.server.service.config.ImportStep.Action;
+import dev.pharos.server.service.config.ProposedEdit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public final class ImportPreview {
      *
      * <p>Fails: throws {@code FailedPrecondition} if the import would not store all that it should.
      */
-    public List<ConfigEdit> edits() {
+    public List<ProposedEdit> edits() {
         if (refusal.isPresent()) {
             throw new FaultException(
                     new Fault.FailedPrecondition(

@@ -40,7 +40,8 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
      *     parse
      * @param acceptsBlank whether a text may be blank, as in an import
      */
-    public record Edits(List<ConfigEdit> all, Predicate<ConfigKey> forced, boolean acceptsBlank) {}
+    public record Edits(
+            List<ProposedEdit> all, Predicate<ConfigKey> forced, boolean acceptsBlank) {}
 
     /**
      * Returns the changes in the order of their keys, without those that would change nothing.
@@ -51,9 +52,13 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
         SortedMap<ConfigKey, ConfigChange> changes = new TreeMap<>();
         earlier.forEach(change -> changes.put(change.key(), change));
         Set<ConfigKey> seen = new HashSet<>();
-        for (ConfigEdit edit : edits.all()) {
+        for (ProposedEdit edit : edits.all()) {
             ConfigKey key = edit.key();
-            refuse(rules.check(edit, edits.acceptsBlank()).map(fault -> naming(key, fault)));
+            Optional<Fault> invalid =
+                    edit instanceof ConfigEdit.Patch patch
+                            ? rules.check(patch, edits.acceptsBlank())
+                            : rules.validator().key(key);
+            refuse(invalid.map(fault -> naming(key, fault)));
             if (!seen.add(key)) {
                 throw new FaultException(
                         new Fault.Invalid("changes", key + " twice", "each configuration once"));
@@ -120,7 +125,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
     }
 
     private Optional<Version> after(
-            Caller caller, ConfigEdit edit, Optional<Version> now, Optional<Version> proposed) {
+            Caller caller, ProposedEdit edit, Optional<Version> now, Optional<Version> proposed) {
         Optional<Version> base = proposed.or(() -> now);
         return switch (edit) {
             case ConfigEdit.Patch patch when patch.text().isEmpty() && base.isEmpty() ->
@@ -128,16 +133,13 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
                             new Fault.Invalid(
                                     "content of " + patch.key(), "", "something to publish"));
             case ConfigEdit.Patch patch -> Optional.of(rules.apply(patch, base).over(base));
-            case ConfigEdit.Copy copy -> Optional.of(source(caller, copy));
+            case ProposedEdit.Copy copy -> Optional.of(source(caller, copy));
             case ConfigEdit.Remove _ -> Optional.empty();
             case ConfigEdit.Keep _ -> now;
-            case ConfigEdit.Replace _, ConfigEdit.StopGray _ ->
-                    throw new IllegalArgumentException(
-                            "a request cannot have the edit " + edit.getClass());
         };
     }
 
-    private Version source(Caller caller, ConfigEdit.Copy copy) {
+    private Version source(Caller caller, ProposedEdit.Copy copy) {
         ConfigKey key = copy.key();
         ConfigKey from = new ConfigKey(copy.from(), key.group(), key.dataId());
         Optional<Version> found = current(caller, from);

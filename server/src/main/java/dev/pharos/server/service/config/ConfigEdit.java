@@ -5,7 +5,6 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Namespace;
 import dev.pharos.core.review.ConfigChange.Version;
 import java.util.Optional;
 
@@ -16,6 +15,9 @@ public sealed interface ConfigEdit {
 
     /** Returns the condition of a compare-and-set; absent for an unconditional edit. */
     Optional<Expected> expected();
+
+    /** An edit that does not depend on the stored version, and needs at most one command. */
+    sealed interface Resolved extends ConfigEdit {}
 
     /**
      * Replaces the formal version or a gray release, as a publish of Nacos does. An absent
@@ -34,7 +36,7 @@ public sealed interface ConfigEdit {
             ConfigMetadata metadata,
             Optional<GrayRelease.Rule> gray,
             Optional<Expected> expected)
-            implements ConfigEdit {
+            implements Resolved {
         /** Creates an edit of the formal version. */
         public Replace(
                 ConfigKey key,
@@ -83,7 +85,7 @@ public sealed interface ConfigEdit {
             Optional<String> encryptedKey,
             ConfigMetadata metadata,
             Optional<Expected> expected)
-            implements ConfigEdit {}
+            implements ConfigEdit, ProposedEdit {}
 
     /**
      * Removes the formal version and ends all gray releases.
@@ -91,14 +93,14 @@ public sealed interface ConfigEdit {
      * @param keepsGrays whether the gray releases stay, as they do after a removal in Nacos
      */
     record Remove(ConfigKey key, Optional<Expected> expected, boolean keepsGrays)
-            implements ConfigEdit {
+            implements Resolved, ProposedEdit {
         public Remove(ConfigKey key, Optional<Expected> expected) {
             this(key, expected, false);
         }
     }
 
     /** Ends the gray release with this name. */
-    record StopGray(ConfigKey key, String name) implements ConfigEdit {
+    record StopGray(ConfigKey key, String name) implements Resolved {
         @Override
         public Optional<Expected> expected() {
             return Optional.empty();
@@ -106,17 +108,8 @@ public sealed interface ConfigEdit {
     }
 
     /**
-     * Makes the formal version equal to the configuration of the same name in another namespace.
-     * Only a change request can have this edit.
-     *
-     * @param md5 that the source must have
-     */
-    record Copy(ConfigKey key, Namespace from, Optional<String> md5, Optional<Expected> expected)
-            implements ConfigEdit {}
-
-    /**
      * Leaves the formal version as it is. Its condition applies to all edits that are written with
      * it.
      */
-    record Keep(ConfigKey key, Optional<Expected> expected) implements ConfigEdit {}
+    record Keep(ConfigKey key, Optional<Expected> expected) implements Resolved, ProposedEdit {}
 }

@@ -18,6 +18,7 @@ import dev.pharos.server.service.config.ConfigEdit.Keep;
 import dev.pharos.server.service.config.ConfigEdit.Patch;
 import dev.pharos.server.service.config.ConfigEdit.Remove;
 import dev.pharos.server.service.config.ConfigEdit.Replace;
+import dev.pharos.server.service.config.ConfigEdit.Resolved;
 import dev.pharos.server.service.config.ConfigEdit.StopGray;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
@@ -175,7 +176,7 @@ public record ConfigEditor(
                         && writer.access().isAdmin(caller)
                         && !writer.guard().isProtected(namespace);
         Author author = new Author(namesAuthor ? options.author() : admitted.user(), admitted.ip());
-        List<ConfigEdit> resolved = resolve(edits);
+        List<Resolved> resolved = resolve(edits);
         if (options.isGenerated() || !writer.guard().checksSyntax(namespace)) {
             return append(admitted, author, resolved, 0);
         }
@@ -186,7 +187,7 @@ public record ConfigEditor(
                 .thenCompose(_ -> append(admitted, author, resolved, 0));
     }
 
-    private void requireSyntax(Caller caller, ConfigEdit edit) {
+    private void requireSyntax(Caller caller, Resolved edit) {
         Optional<SyntaxProblem> problem =
                 edit instanceof Replace replace ? rules.syntaxProblem(replace) : Optional.empty();
         if (problem.isPresent()) {
@@ -203,7 +204,7 @@ public record ConfigEditor(
         }
     }
 
-    private List<ConfigEdit> resolve(List<ConfigEdit> edits) {
+    private List<Resolved> resolve(List<ConfigEdit> edits) {
         boolean needsMetadata =
                 edits.stream()
                         .anyMatch(
@@ -218,12 +219,12 @@ public record ConfigEditor(
     }
 
     private CompletionStage<Void> append(
-            Caller caller, Author author, List<ConfigEdit> edits, long publication) {
+            Caller caller, Author author, List<Resolved> edits, long publication) {
         if (publication != 0 || needsChangeSet(edits)) {
             return writer.append(caller, changeSet(author, edits, publication));
         }
         CompletionStage<Void> done = CompletableFuture.completedStage(null);
-        for (ConfigEdit edit : edits) {
+        for (Resolved edit : edits) {
             Optional<Step> step = step(edit, edit.expected(), author);
             if (step.isPresent()) {
                 done = done.thenCompose(_ -> writer.append(caller, step.get()));
@@ -238,18 +239,18 @@ public record ConfigEditor(
      * removal. So a conditional removal always uses a change set, unless a member is known to be
      * too old.
      */
-    private boolean needsChangeSet(List<ConfigEdit> edits) {
+    private boolean needsChangeSet(List<Resolved> edits) {
         if (edits.getFirst() instanceof Remove remove && remove.expected().isPresent()) {
             return !gate.awaitsUpgrade(FeatureLevel.REVIEW);
         }
         return edits.size() > 1 && gate.refusal(FeatureLevel.REVIEW).isEmpty();
     }
 
-    private ChangeSet changeSet(Author author, List<ConfigEdit> edits, long publication) {
+    private ChangeSet changeSet(Author author, List<Resolved> edits, long publication) {
         SortedMap<ConfigKey, String> md5s = new TreeMap<>();
         List<Step> steps = new ArrayList<>();
-        for (ConfigEdit edit : edits) {
-            // A condition on the md5 alone goes into the set, where release 0.3.0 expects it.
+        for (Resolved edit : edits) {
+            // Release 0.3.0 reads md5 conditions only from the change set, not from its steps.
             Optional<Expected> own =
                     edit.expected().filter(expected -> expected.metadataDigest().isPresent());
             if (own.isEmpty()) {
@@ -260,7 +261,7 @@ public record ConfigEditor(
         return new ChangeSet(md5s, steps, publication, runtime.millis());
     }
 
-    private Optional<Step> step(ConfigEdit edit, Optional<Expected> expected, Author author) {
+    private Optional<Step> step(Resolved edit, Optional<Expected> expected, Author author) {
         long now = runtime.millis();
         return switch (edit) {
             case Replace one ->
@@ -277,8 +278,6 @@ public record ConfigEditor(
             case StopGray one ->
                     Optional.of(new ConfigCommand.RemoveGray(one.key(), one.name(), author, now));
             case Keep _ -> Optional.empty();
-            case Patch _, ConfigEdit.Copy _ ->
-                    throw new IllegalArgumentException("no command for " + edit.getClass());
         };
     }
 

@@ -15,6 +15,7 @@ import dev.pharos.server.service.config.ConfigEdit.Keep;
 import dev.pharos.server.service.config.ConfigEdit.Patch;
 import dev.pharos.server.service.config.ConfigEdit.Remove;
 import dev.pharos.server.service.config.ConfigEdit.Replace;
+import dev.pharos.server.service.config.ConfigEdit.Resolved;
 import dev.pharos.server.service.config.ConfigEdit.StopGray;
 import dev.pharos.server.spi.Decryption;
 import dev.pharos.server.spi.EncodedValue;
@@ -49,7 +50,7 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
                                             checkText(
                                                     key, text, acceptsBlank || isStored(key, text)))
                             .or(() -> checkMetadata(patch.metadata()));
-            case Remove _, StopGray _, Keep _, ConfigEdit.Copy _ -> Optional.empty();
+            case Remove _, StopGray _, Keep _ -> Optional.empty();
         };
     }
 
@@ -142,12 +143,11 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
 
     /**
      * Returns edits that have the same effect on the current state, and that each correspond to one
-     * command. The result has no patches. Each gray release of a removed configuration gets its own
-     * {@link StopGray}.
+     * command. Each gray release of a removed configuration gets its own {@link StopGray}.
      *
      * @param checksMetadata whether all members can read a condition on metadata
      */
-    Stream<ConfigEdit> resolve(ConfigEdit edit, boolean checksMetadata) {
+    Stream<Resolved> resolve(ConfigEdit edit, boolean checksMetadata) {
         return switch (edit) {
             case Replace replace -> Stream.of(resolve(replace, checksMetadata));
             case Patch patch -> Stream.of(resolve(applyToStored(patch), checksMetadata));
@@ -157,7 +157,7 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
                             view(remove.key()).stream()
                                     .flatMap(view -> view.grays().stream())
                                     .map(gray -> new StopGray(remove.key(), gray.rule().name())));
-            case Remove _, StopGray _, Keep _, ConfigEdit.Copy _ -> Stream.of(edit);
+            case Resolved other -> Stream.of(other);
         };
     }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param edit present for {@code CREATE} and {@code OVERWRITE}
  */
 public record ImportStep(
-        String group, String dataId, Action action, String reason, Optional<ConfigEdit> edit) {
+        String group, String dataId, Action action, String reason, Optional<ProposedEdit> edit) {
     /** Handling of an entry. */
     public enum Action {
         CREATE,
