@@ -54,6 +54,7 @@ public final class StoreAgreement implements ClusterStore {
     private volatile List<Finding> differences = List.of();
     private volatile long decidedMillis;
     private volatile boolean hasReports;
+    private volatile boolean isReplacingDatabase;
     private OptionalLong firstRoundMillis = OptionalLong.empty();
     private OptionalLong outvotedSinceMillis = OptionalLong.empty();
     private boolean hasWriteFailed;
@@ -110,6 +111,11 @@ public final class StoreAgreement implements ClusterStore {
     /** Returns the refusal if this node knows that its store is not the cluster's store. */
     public Optional<Fault.Unavailable> mismatch() {
         return refused.map(finding -> new Fault.Unavailable(finding.cause(), finding.remedy()));
+    }
+
+    @Override
+    public boolean isReplacingDatabase() {
+        return isReplacingDatabase;
     }
 
     @Override
@@ -174,6 +180,7 @@ public final class StoreAgreement implements ClusterStore {
         StoreRule rule =
                 new StoreRule(now.self().id(), address, mark, hasCopy, now.own().voters(), others);
         Verdict verdict = rule.decide();
+        isReplacingDatabase = rule.isReplacingLostDatabase() && !rule.hasWitness();
         if (!(verdict instanceof Verdict.Refuse)) {
             outvotedSinceMillis = OptionalLong.empty();
         }
@@ -181,8 +188,7 @@ public final class StoreAgreement implements ClusterStore {
             case Verdict.Use(Standing standing) -> {
                 // A refusal ends only when another member reports the same store. It does not end
                 // because the members that use another store are down.
-                if (refused.isEmpty()
-                        || others.stream().anyMatch(other -> other.match() == Match.SAME)) {
+                if (refused.isEmpty() || rule.hasWitness()) {
                     granted = Optional.of(standing);
                     refused = Optional.empty();
                 }

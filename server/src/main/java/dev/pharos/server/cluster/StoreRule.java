@@ -34,7 +34,7 @@ record StoreRule(
         boolean hasCopy,
         List<NodeId> voters,
         List<Other> others) {
-    /** How the store of another member compares with that of this node. */
+    /** How the store of another member compares with this node's store. */
     enum Match {
         SAME,
         DIFFERENT,
@@ -78,6 +78,11 @@ record StoreRule(
         return last.isConfirmed() && last.address().equals(address);
     }
 
+    /** Returns whether a confirmed member uses the same store as this node. */
+    boolean hasWitness() {
+        return others.stream().anyMatch(other -> other.match() == Match.SAME);
+    }
+
     Verdict decide() {
         return isConfirmed() ? decideAgain() : decideFirst();
     }
@@ -103,7 +108,7 @@ record StoreRule(
 
     private Verdict decideFirst() {
         Standing confirmed = isSwitching() ? Standing.MOVING : Standing.CONFIRMED;
-        if (others.stream().anyMatch(other -> other.match() == Match.SAME)) {
+        if (hasWitness()) {
             return new Verdict.Use(confirmed);
         }
         if (isReplacingLostDatabase()) {
@@ -125,9 +130,9 @@ record StoreRule(
     }
 
     /**
-     * Returns whether this node has used the cluster's database, and names a new one while no other
-     * member can use the old one. The node may then connect. The MySQL storage still serves its
-     * copy, and writes nothing into an unknown database until an operator decides.
+     * Returns whether this node's settings name a new database, and no other member can write to
+     * the old database. The node may then connect, but it serves its copy and writes nothing until
+     * an operator decides.
      */
     boolean isReplacingLostDatabase() {
         boolean hasChangedDatabase =

@@ -27,6 +27,11 @@ public interface ClusterStore {
                 }
 
                 @Override
+                public boolean isReplacingDatabase() {
+                    return false;
+                }
+
+                @Override
                 public void watch(Supplier<Progress> progress) {}
             };
 
@@ -69,6 +74,12 @@ public interface ClusterStore {
 
     /** Returns why this node must not use its database now; empty if it may. */
     Optional<Fault.Unavailable> refusal();
+
+    /**
+     * Returns whether this node names a new database that no other member uses, because the old
+     * database is lost. Only an operator can then make the new database the cluster's store.
+     */
+    boolean isReplacingDatabase();
 
     /** Sets the source of the progress that this node reports to the other members. */
     void watch(Supplier<Progress> progress);

@@ -187,6 +187,34 @@ final class MemberAgreementFaultIT {
         }
     }
 
+    @Test
+    @Tag("all")
+    void memberWithoutConfigurationsDoesNotFollowTheDatabaseOfAnotherCluster() {
+        String[] staging = NacosDatabase.flags(server.url("staging"), MariaDb.USER);
+        try (NodeProcess foreign = NodeProcess.start(folder.resolve("foreign"), staging)) {
+            publish(foreign, "app", "of staging");
+        }
+        try (MariaDb lost = MariaDb.start(folder.resolve("lost"))) {
+            NacosDatabase.create(lost);
+            try (NodeCluster cluster = start(NacosDatabase.clusterFlags(lost))) {
+                NodeProcess odd = cluster.nodes().getFirst();
+                publish(odd, "removed", "1");
+                try (Curl curl = new Curl(odd.address())) {
+                    curl.ask("DELETE", CONFIGS, "dataId", "removed", "group", "G");
+                }
+                lost.kill();
+
+                restart(odd, url("staging"));
+
+                await().until(() -> doctor(odd).contains("database-replaced"));
+                try (Curl curl = new Curl(odd.address())) {
+                    assertThat(curl.send("GET", CONFIGS, "dataId", "app", "group", "G").body())
+                            .doesNotContain("of staging");
+                }
+            }
+        }
+    }
+
     private NodeCluster start(String... options) {
         return NodeCluster.start(folder.resolve("cluster"), 3, options);
     }

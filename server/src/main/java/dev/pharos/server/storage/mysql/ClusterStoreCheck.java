@@ -1,11 +1,13 @@
 package dev.pharos.server.storage.mysql;
 
+import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.spi.ClusterStore;
 import dev.pharos.server.spi.NodeRuntime;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Checks that the database that this node is connected to is the cluster's store. It only reads, so
@@ -30,10 +32,21 @@ final class ClusterStoreCheck {
         this.guard = guard;
     }
 
-    /** Checks a new connection. Fails: if this node must not use the database. */
-    void require(Session session, TableColumns columns) throws SQLException {
+    /**
+     * Checks a new connection. Fails: if this node must not use the database.
+     *
+     * @param served the configurations that this node serves, for the finding
+     */
+    void require(Session session, TableColumns columns, Supplier<ConfigState.Snapshot> served)
+            throws SQLException {
         boolean hasOurTables = SchemaMigrations.hasRun(session, columns);
-        compare(position -> hasOurTables && contains(session, position));
+        ClusterStore.Database<SQLException> database =
+                position -> hasOurTables && contains(session, position);
+        compare(database);
+        if (cluster.isReplacingDatabase()
+                && !database.contains(ClusterStore.Position.start(guard.knownId()))) {
+            throw guard.holdReplaced(served.get());
+        }
     }
 
     /**

@@ -468,7 +468,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         switchOver.connected(session);
         TableColumns columns = TableColumns.read(session);
         if (columns.lack().isEmpty()) {
-            storeCheck.require(session, columns);
+            storeCheck.require(session, columns, applier::served);
         }
         requireTables(session, columns);
         SchemaMigrations.create(session, columns);
