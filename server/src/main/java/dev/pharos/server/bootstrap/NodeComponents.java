@@ -80,7 +80,7 @@ public record NodeComponents(
         Optional<PendingRestore> restore = PendingRestore.read(folder.path());
         if (mysql.isEmpty()) {
             if (restore.isPresent()) {
-                restore.get().complete();
+                restore.get().completeWithoutDatabase();
             }
 
             return this;

@@ -75,11 +75,15 @@ final class RestoreCli implements Callable<Integer> {
             if (policy == RestorePolicy.KEEP) {
                 format.err()
                         .println(
-                                "the users, roles and permissions of the backup were not restored;"
-                                        + " the node takes them from its database at the next"
-                                        + " start. If the database has no accounts, or if this"
-                                        + " node has no database, repeat the command without"
-                                        + " --keep-database");
+                                "the users, roles and permissions of the backup were not restored."
+                                        + " The node takes them from its database at the next"
+                                        + " start");
+            } else if (keepsDatabase) {
+                format.err()
+                        .println(
+                                "--keep-database was ignored, because this node has run without a"
+                                        + " database. If the node has a database now, repeat this"
+                                        + " command before you start it");
             }
             format.err().println(backupSummary.describeSafeguards());
         }
@@ -87,8 +91,8 @@ final class RestoreCli implements Callable<Integer> {
     }
 
     /**
-     * Returns the policy. A node that has run without a database has nothing to keep, and needs the
-     * accounts of the backup.
+     * Returns the policy. If the node has run without a database, --keep-database is ignored, so
+     * that the accounts of the backup are restored.
      */
     private RestorePolicy policy(DataFolder folder) throws IOException {
         if (keepsDatabase) {

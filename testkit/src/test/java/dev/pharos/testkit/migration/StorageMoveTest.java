@@ -7,14 +7,17 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.server.files.FileUtils;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
+import dev.pharos.testkit.cluster.EmbeddedNode;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.mysql.MariaDb;
 import dev.pharos.testkit.mysql.NacosDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -179,6 +182,9 @@ final class StorageMoveTest {
                             "`pharos restore '" + backup + "' --data " + data + " --force`");
 
             succeed("restore", backup, "--data", data.toString(), "--force", "--keep-database");
+            assertThatThrownBy(
+                            () -> EmbeddedNode.start(data, FreePorts.forNode(), Map.of()).close())
+                    .hasMessageContaining("the settings name no database");
             server.readOnly(true);
             node.restart();
             server.readOnly(false);

@@ -47,11 +47,30 @@ public record PendingRestore(Path folder, RestorePolicy policy, String backup) {
         FileUtils.sync(folder);
     }
 
+    /**
+     * Completes the restore for a node that has no database. Fails: if the restore has left out the
+     * accounts, because the node would start without users.
+     */
+    public void completeWithoutDatabase() throws IOException {
+        if (policy == RestorePolicy.KEEP) {
+            throw new IOException(
+                    "the data folder was restored with --keep-database, so it has no accounts,"
+                            + " but the settings name no database (expected: the settings of the"
+                            + " database; or run `"
+                            + forcedCommand()
+                            + "` to restore the accounts too)");
+        }
+        complete();
+    }
+
+    private String forcedCommand() {
+        return "pharos restore %s --data %s --force"
+                .formatted(ShellWords.quoted(backup), ShellWords.quoted(folder.toString()));
+    }
+
     /** Returns the commands that settle a difference between backup and database. */
     String remedy() {
-        String command =
-                "pharos restore %s --data %s --force"
-                        .formatted(ShellWords.quoted(backup), ShellWords.quoted(folder.toString()));
+        String command = forcedCommand();
         return "to replace the configurations and accounts in the database, run `"
                 + command
                 + "` and start the node; to keep them, run `"
