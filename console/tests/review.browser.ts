@@ -275,3 +275,18 @@ test('an import shows what it will do; like a copy, it becomes a request where i
   await sees(amy, 'withdrew it');
   expect(await read(configIn('live', 'steps.txt'))).toBeNull();
 });
+
+test('a publication warns of a listener that still gets a gray release', async () => {
+  const config = configIn('trial', 'held.txt');
+  await publish(config, { content: 'base' });
+  await publish(config, { content: 'gray' }, { betaIps: '127.0.2.4' });
+  const stop = new AbortController();
+  const listening = listen(config, '127.0.2.4', stop.signal);
+  const amy = await open(pathOf(config), author);
+  await append(amy, ' new');
+  await button(amy, 'Publish …').click();
+  await answer(amy, 'Publish');
+  await sees(amy, /0 of 1 listener .* 1 still gets a gray release/);
+  stop.abort();
+  await listening;
+});

@@ -32,7 +32,9 @@ spec:
       enableServiceLinks: false
       automountServiceAccountToken: false
       # The three steps of the preStop hook, and the ten seconds that a node may take to stop.
-      terminationGracePeriodSeconds: {{ add .Values.drainSeconds .Values.minReadySeconds .Values.majorityWaitSeconds 15 }}
+      {{- /* The value is absent after helm upgrade --reuse-values from an older chart. */}}
+      {{- $majorityWait := hasKey .Values "majorityWaitSeconds" | ternary .Values.majorityWaitSeconds 86400 }}
+      terminationGracePeriodSeconds: {{ add .Values.drainSeconds .Values.minReadySeconds $majorityWait 15 }}
       securityContext:
         runAsNonRoot: true
         fsGroupChangePolicy: OnRootMismatch

@@ -1,11 +1,11 @@
 package dev.pharos.server.cli;
 
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.change.OpsClient;
 import dev.pharos.server.cli.change.Words;
 import dev.pharos.server.cli.client.NodeClient;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +66,7 @@ final class ConfigCli {
         Optional<JsonObject> found = find(target.node(), options);
         if (found.isEmpty()) {
             format.err().println("pharos: there is no configuration " + options);
+            new GrayWarnings(target.ops()).of(options.key()).forEach(format::note);
             return CliMain.NEGATIVE;
         }
         if (format.json()) {
@@ -101,7 +102,7 @@ final class ConfigCli {
         }
         OpsClient ops = target.ops();
         List<JsonObject> found = ops.node().pages(CONFIGS, search, "pageItems");
-        List<JsonObject> grays = grays(ops.node(), search);
+        List<JsonObject> grays = grays(ops, search);
         if (format.json()) {
             format.print(
                     json ->
@@ -144,15 +145,11 @@ final class ConfigCli {
         return 0;
     }
 
-    /** Returns the configurations with gray releases; none from a node of release 0.3. */
-    private static List<JsonObject> grays(NodeClient node, Map<String, String> search)
+    private static List<JsonObject> grays(OpsClient ops, Map<String, String> search)
             throws IOException {
         Map<String, String> all = new HashMap<>(search);
         all.put("pageSize", String.valueOf(Integer.MAX_VALUE));
-        NodeClient.Response response = node.find(CONFIGS + "/grays", all);
-        return response.status() == HttpURLConnection.HTTP_NOT_FOUND
-                ? List.of()
-                : node.object(response).objects("pageItems");
+        return ops.grays(all);
     }
 
     private static void explainGrayOnly(OpsClient ops, OutputFormat format, JsonObject config) {

@@ -34,8 +34,9 @@ final class DrainCli implements Callable<Integer> {
     @Option(
             names = "--await-majority",
             description =
-                    "Wait only while a member is down and the majority needs this node, without a"
-                            + " time limit. For scripts that stop the node in any case.")
+                    "If another member is down and the majority needs this node, wait until"
+                            + " that member is back. There is no timeout. Use this in scripts"
+                            + " that stop the node in any case.")
     private boolean awaitsMajority;
 
     @Override

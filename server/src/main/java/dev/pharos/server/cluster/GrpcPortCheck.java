@@ -32,7 +32,9 @@ final class GrpcPortCheck {
 
     private final NodeRuntime runtime;
 
-    /** The last result for each member, by the random number of its run. */
+    /**
+     * The last result for each member. The key is the random id that a member gets at each start.
+     */
     private Map<Long, Result> results = Map.of();
 
     private volatile List<NodeId> unreached = List.of();

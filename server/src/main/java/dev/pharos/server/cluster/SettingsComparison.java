@@ -38,7 +38,10 @@ final class SettingsComparison {
     private final PeerLink link;
     private final List<SharedSetting> own;
 
-    /** The differing values of each member, by the random number of its run. */
+    /**
+     * The differing values of each member. The key is the random id that a member gets at each
+     * start.
+     */
     private final Map<Long, Map<String, String>> differences = new HashMap<>();
 
     SettingsComparison(NodeRuntime runtime, PeerLink link, List<SharedSetting> own) {

@@ -46,7 +46,7 @@ record StoreReport(StoreMark mark, boolean isRefused, Position position, boolean
                 in.flag());
     }
 
-    /** A standing of a later release confirms nothing. */
+    /** An unknown standing, sent by a newer release, counts as not confirmed. */
     private static Standing standing(String name) {
         return Stream.of(Standing.values())
                 .filter(one -> one.name().equals(name))

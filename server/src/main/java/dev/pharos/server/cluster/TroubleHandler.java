@@ -77,7 +77,7 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
 
     @Override
     public Optional<Fault> outageReason() {
-        if (membership.storeMismatch().isPresent() && !isLogUnfit(sources.member.diskTrouble())) {
+        if (!isLogUnfit(sources.member.diskTrouble())) {
             return Optional.empty();
         }
         return unreadyReason().filter(reason -> !drain.equals(Optional.of(reason)));

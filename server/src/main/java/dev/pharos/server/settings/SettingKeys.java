@@ -1005,12 +1005,14 @@ public final class SettingKeys {
                     "server.tomcat.accesslog.enabled",
                     "tomcat.accesslog.enabled");
     public static final SettingKey<String> ACTUATOR =
-            HTTP.text(
-                    "management.endpoints.web.exposure.include",
-                    "health,prometheus",
-                    ANY,
-                    "Endpoints below /actuator, separated by commas: prometheus serves the"
-                            + " metrics of this node, * serves all. health is always served.");
+            HTTP.shared(GUARD)
+                    .text(
+                            "management.endpoints.web.exposure.include",
+                            "health,prometheus",
+                            ANY,
+                            "Endpoints below /actuator, separated by commas: prometheus serves the"
+                                    + " metrics of this node, * serves all. health is always"
+                                    + " served.");
     public static final SettingKey<Boolean> PROMETHEUS_DISCOVERY =
             HTTP.shared(GUARD)
                     .flag(

@@ -436,19 +436,23 @@ public enum FindingKind {
     // Gray releases and the safeguards of namespaces.
     GRAY_OF_REMOVED(
             "gray-left-over",
-            "clients still get the gray releases of removed configurations: {count}, such as"
-                    + " {name}",
-            "客户端仍会获取已删除配置的灰度版本：{count} 个，例如 {name}",
+            "clients still get a gray release of {name}, although no content is published for"
+                    + " all clients. Configurations in this state: {count}",
+            "客户端仍会获取 {name} 的灰度版本，但该配置已没有正式版本。处于此状态的配置共 {count} 个",
             "stop the gray release with `pharos config gray {arguments} --stop`, or publish the"
-                    + " configuration again",
-            "请执行 `pharos config gray {arguments} --stop` 停止灰度发布，或重新发布该配置"),
+                    + " configuration again. `pharos config list` shows all gray releases of a"
+                    + " namespace",
+            "请执行 `pharos config gray {arguments} --stop` 停止灰度发布，或重新发布该配置。`pharos config list`"
+                    + " 可列出命名空间中的所有灰度发布"),
     GRAY_OF_CLOSED_REQUEST(
             "gray-left-over",
-            "clients still get gray releases with the contents of rejected or withdrawn change"
-                    + " requests: {count}, such as {name}",
-            "客户端仍会获取已驳回或已撤回的变更单的灰度内容：{count} 个，例如 {name}",
-            "stop the gray release with `pharos config gray {arguments} --stop`",
-            "请执行 `pharos config gray {arguments} --stop` 停止灰度发布"),
+            "clients still get a gray release of {name}, although its change request was rejected"
+                    + " or withdrawn. Configurations in this state: {count}",
+            "客户端仍会获取 {name} 的灰度版本，但其变更单已被驳回或撤回。处于此状态的配置共 {count} 个",
+            "stop the gray release with `pharos config gray {arguments} --stop`. `pharos config"
+                    + " list` shows all gray releases of a namespace",
+            "请执行 `pharos config gray {arguments} --stop` 停止灰度发布。`pharos config list`"
+                    + " 可列出命名空间中的所有灰度发布"),
     PROTECTION_LOST(
             "protection-lost",
             "the database records that the namespace {place} is protected, but the cluster does"
@@ -484,8 +488,8 @@ public enum FindingKind {
                     + " {cluster}. That node is not ready, and serves no configurations",
             "{place} 配置的存储是{own}，而集群的配置保存在{cluster}。该节点未就绪，不提供任何配置",
             "give {place} the database settings of the other members, and restart it. If the"
-                    + " cluster uses the data folder, remove these settings, or set"
-                    + " EMBEDDED_STORAGE=embedded beside the variables of a container",
+                    + " cluster uses the data folder, remove these settings. In a container, you"
+                    + " can keep the database variables and add EMBEDDED_STORAGE=embedded",
             "请为 {place} 设置与其他成员相同的数据库配置，然后重启它。如果集群使用数据目录，请删除这些配置，"
                     + "或在容器的环境变量中加上 EMBEDDED_STORAGE=embedded"),
     STORES_SPLIT(

@@ -1,6 +1,7 @@
 package dev.pharos.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +27,15 @@ final class ConfigListCliTest {
                     .containsPattern("removed +- +- +- +only tag_canary");
             String stop = "config gray removed --group g --namespace public --stop --tag canary";
             assertThat(list.err()).contains("pharos " + stop);
+            assertThat(at.as("ann", "config get removed --group g").exits(1).err())
+                    .contains("has a gray release for the tag canary", "--stop");
+            await().untilAsserted(
+                            () ->
+                                    assertThat(at.as("admin", "doctor").out())
+                                            .contains(
+                                                    "a gray release of public/g/removed,",
+                                                    "in this state: 1",
+                                                    stop.replace(" --stop", "") + " --stop"));
             assertThat(at.as("ann", "config list --data-id t* --json").json().objects("grays"))
                     .map(one -> one.text("dataId", ""))
                     .containsExactly("tried");

@@ -168,6 +168,16 @@ final class TroubleHandlerTest {
     }
 
     @Test
+    void nodeWithoutItsDatabaseIsNotReadyButStillAnswersForServices() {
+        SickNode odd = nodes.getLast();
+        odd.refusal = DATABASE_DOWN;
+
+        await().until(() -> !odd.isReady());
+
+        assertThat(odd.handler.outageReason()).isEmpty();
+    }
+
+    @Test
     void nodeWithAnotherStoreIsNotReadyButStillAnswersForServices() {
         SickNode odd = nodes.getLast();
         var confirmed = new StoreMark(StoreMark.Standing.CONFIRMED, StoreMark.FOLDER);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.testkit.cluster.ServerBuild;
 import dev.pharos.testkit.machine.Folders;
+import dev.pharos.testkit.machine.Tools;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -37,7 +38,7 @@ public enum EarlierRelease {
 
     /**
      * Compiles it once, with the libraries that it was released with. A clone without the whole
-     * history skips the test.
+     * history skips the test, unless tools are required.
      */
     public ServerBuild build() throws Exception {
         synchronized (BUILDS) { // test classes run side by side
@@ -49,9 +50,9 @@ public enum EarlierRelease {
     }
 
     private ServerBuild compile() throws Exception {
-        Assumptions.assumeTrue(
-                run("git", "cat-file", "-e", commit + "^{commit}") == 0,
-                "this clone does not have the commit of that release");
+        String problem = "this clone does not have the commit " + commit;
+        boolean hasCommit = run("git", "cat-file", "-e", commit + "^{commit}") == 0;
+        Assumptions.assumeTrue(Tools.found(hasCommit, problem), problem);
         Path sources = Path.of("target", "releases", commit).toAbsolutePath();
         Folders.emptied(sources);
         Path archive = sources.resolve("sources.tar");

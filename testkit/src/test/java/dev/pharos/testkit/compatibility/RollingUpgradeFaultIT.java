@@ -10,6 +10,8 @@ import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.cluster.ServerBuild;
 import dev.pharos.testkit.mysql.MariaDb;
 import dev.pharos.testkit.mysql.NacosDatabase;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.awaitility.Awaitility;
@@ -66,10 +68,11 @@ final class RollingUpgradeFaultIT {
         }
     }
 
-    private static void goBack(NodeCluster cluster, ServerBuild last) {
+    private static void goBack(NodeCluster cluster, ServerBuild last) throws IOException {
         try (cluster) {
             int written = 0;
             assertNodesWorkTogether(cluster, written++);
+            assertPutIsQuiet(cluster.nodes().getLast());
             List<NodeProcess> some = cluster.nodes().subList(0, 2);
             for (ServerBuild build : List.of(ServerBuild.current(), last)) {
                 for (NodeProcess node : some) {
@@ -125,6 +128,22 @@ final class RollingUpgradeFaultIT {
                                     "changed"))
                     .contains("success");
         }
+    }
+
+    /** The command line does not warn about a route that an earlier release lacks. */
+    private static void assertPutIsQuiet(NodeProcess node) throws IOException {
+        Path file = Files.writeString(node.folder().resolve("quiet.txt"), "1");
+        assertThat(
+                        Cli.run(
+                                        "config",
+                                        "put",
+                                        "quiet.txt",
+                                        file.toString(),
+                                        "--server",
+                                        node.address())
+                                .text())
+                .contains("published")
+                .doesNotContain("warning");
     }
 
     /** The first release cannot read accounts; after the last upgrade they need a login. */

@@ -57,6 +57,9 @@ final class HelmChartTest {
         String grace = "terminationGracePeriodSeconds";
 
         assertThat(chart.pod().text(grace)).isEqualTo(String.valueOf(45 + 30 + 86_400 + 15));
+        assertThat(RenderedChart.with("majorityWaitSeconds=null").pod().text(grace))
+                .as("with the values of an older chart")
+                .isEqualTo(chart.pod().text(grace));
         assertThat(chart.container().text("livenessProbe", grace)).isEqualTo("15");
         assertThat(
                         chart.resource("PodDisruptionBudget", "pharos")

@@ -45,6 +45,7 @@ final class SurvivingDatabaseTest {
 
             aRestoreWithoutFlagsRevivesNoUser(node, database);
             aDumpBringsBackTheGrayReleaseOfAWithdrawnRequest(node, database);
+            anOldGrayReleaseIsReportedAfterItsHistoryIsPurged(node, database);
             anAccountThatMayNotCreateTablesIsReported(node, server);
         }
     }
@@ -104,7 +105,7 @@ final class SurvivingDatabaseTest {
 
         database.loadDump();
 
-        awaitFinding(node, "rejected or withdrawn change requests", true);
+        awaitFinding(node, "rejected or withdrawn", true);
         api.request("DELETE", ReviewSteps.OPS + "/config/gray").of(KEY).send().expect(true);
         awaitFinding(node, "gray-left-over", false);
     }
@@ -130,6 +131,24 @@ final class SurvivingDatabaseTest {
         awaitFinding(node, "safeguard-not-stored", false);
         assertThat(server.rows("nacos_2_5", "SELECT kind, namespace_id FROM pharos_safeguard"))
                 .containsExactly(List.of("PROTECTION", "public"));
+    }
+
+    private void anOldGrayReleaseIsReportedAfterItsHistoryIsPurged(
+            HurriedNode node, Database database) throws Exception {
+        api.request("POST", CONFIG)
+                .with("dataId", "old")
+                .with("groupName", "G")
+                .with("content", "1")
+                .with("tag", "blue")
+                .send()
+                .expect(true);
+        node.close();
+        database.run("DELETE FROM his_config_info WHERE data_id = 'old'");
+        database.run(
+                "UPDATE config_info_gray SET gmt_modified = '2020-01-01' WHERE data_id = 'old'");
+        node.start();
+
+        awaitFinding(node, "a gray release of public/G/old", true);
     }
 
     private void awaitFinding(HurriedNode node, String text, boolean isExpected) {

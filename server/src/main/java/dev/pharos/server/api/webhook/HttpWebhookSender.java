@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -106,7 +107,13 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
             case DINGTALK ->
                     hasCode(response, "errcode", Set.of("-1", "90030", "130101", "410100"));
             case WECOM -> hasCode(response, "errcode", Set.of("-1", "45009", "45033"));
-            case FEISHU -> hasCode(response, "code", Set.of("9499", "11232"));
+            // 9499 is also Feishu's code for any bad request.
+            case FEISHU ->
+                    hasCode(response, "code", Set.of("11232"))
+                            || (hasCode(response, "code", Set.of("9499"))
+                                    && response.body()
+                                            .toLowerCase(Locale.ROOT)
+                                            .contains("too many"));
         };
     }
 

@@ -66,8 +66,9 @@ public record AgreedStorage(DurableStorage storage, ClusterRuntime cluster)
     }
 
     /**
-     * Also refuses a data folder that no member has confirmed yet. The MySQL storage does that
-     * itself, and serves its copy meanwhile.
+     * Returns why configurations are refused: the store differs, or no member has confirmed this
+     * data folder yet. The MySQL storage checks an unconfirmed database itself, and serves its copy
+     * meanwhile.
      */
     private Optional<Fault> refusal() {
         if (!cluster.store().isFolder() || mismatch().isPresent()) {

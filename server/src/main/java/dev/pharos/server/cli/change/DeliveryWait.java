@@ -167,8 +167,8 @@ public final class DeliveryWait {
         int listeners = delivery.integer("listeners", 0);
         if (listeners == 0) {
             return delivery.texts("silentNodes").isEmpty()
-                    ? "nobody listens; clients get it when they next read it"
-                    : "nobody listens at the nodes that answer";
+                    ? "no client listens to it now"
+                    : "no client listens to it at the nodes that answer";
         }
         int upToDate = delivery.integer("upToDate", 0);
         int held = heldByGray(delivery);

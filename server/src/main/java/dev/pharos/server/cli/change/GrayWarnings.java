@@ -64,7 +64,9 @@ public record GrayWarnings(OpsClient ops) {
                                             "the removal of "
                                                     + Words.name(one.key())
                                                     + " also ends its gray release for "
-                                                    + one.clients())
+                                                    + one.clients()
+                                                    + ". A rollback does not start the gray"
+                                                    + " release again")
                             .toList();
         } catch (IOException | InvalidJsonException e) {
             return unknown(e);
@@ -87,8 +89,7 @@ public record GrayWarnings(OpsClient ops) {
                             String.valueOf(page),
                             "pageSize",
                             String.valueOf(PAGE));
-            List<JsonObject> configs =
-                    ops.node().object("/v1/cs/configs/grays", query).objects("pageItems");
+            List<JsonObject> configs = ops.grays(query);
             for (JsonObject config : configs) {
                 ConfigKey key =
                         new ConfigKey(

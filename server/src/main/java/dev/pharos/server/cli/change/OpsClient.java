@@ -290,4 +290,14 @@ public record OpsClient(NodeClient node, String selection) {
         return envelope.object("data")
                 .orElseThrow(() -> new IOException(node.base() + " answers without data"));
     }
+
+    /**
+     * Returns a page of the configurations with gray releases. A node of release 0.3.0 lists none.
+     */
+    public List<JsonObject> grays(Map<String, String> query) throws IOException {
+        NodeClient.Response response = node.find("/v1/cs/configs/grays", query);
+        return response.status() == HttpURLConnection.HTTP_NOT_FOUND
+                ? List.of()
+                : node.object(response).objects("pageItems");
+    }
 }

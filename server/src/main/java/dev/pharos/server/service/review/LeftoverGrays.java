@@ -9,6 +9,7 @@ import dev.pharos.server.spi.FindingKind;
 import dev.pharos.server.spi.Findings;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.text.ShellWords;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,11 @@ import java.util.Optional;
  * <p>Thread: any; never blocks.
  */
 public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
+    /**
+     * The tables of Nacos 1 have no history of gray releases, so a missing history alone proves no
+     * age.
+     */
+    private static final Duration HISTORY_AGE_MIN = Duration.ofDays(1);
 
     /**
      * Returns one finding for each cause. It counts the configurations, and names the first of
@@ -64,11 +70,18 @@ public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
 
     /**
      * Returns a gray release whose formal version was removed. A configuration may also begin as a
-     * gray release; that gray release is newer than any removal in the history.
+     * gray release; that gray release is newer than any removal in the history. If the history was
+     * purged, every old gray release counts.
      */
     private Optional<GrayRelease> leftByRemoval(ConfigView view) {
         if (view.formal().isPresent()) {
             return Optional.empty();
+        }
+        if (configs.history(view.key()).isEmpty()) {
+            long before = requests.log().runtime().millis() - HISTORY_AGE_MIN.toMillis();
+            return view.grays().stream()
+                    .filter(gray -> gray.modified().atMillis() < before)
+                    .findFirst();
         }
         return configs.history(view.key()).stream()
                 .filter(row -> row.gray().isEmpty())
@@ -95,9 +108,9 @@ public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
                         + ShellWords.quoted(key.group())
                         + " --namespace "
                         + ShellWords.quoted(key.namespace().id());
-        return kind.at(place, count, key, names + option)
+        return kind.at(place, key, count, names + option)
                 .naming(
                         List.of(Resource.of(key)),
-                        kind.at(place, count, Findings.HIDDEN, "DATA_ID"));
+                        kind.at(place, Findings.HIDDEN, count, "DATA_ID"));
     }
 }

@@ -117,7 +117,7 @@ record DatabaseContents(MysqlLog log, Connector connector, ChangeLog changes, Lo
     private void run(Work work) {
         try (Session session = connector.open(() -> {})) {
             // Without locks on the gaps between rows, so that new history can be written meanwhile.
-            // InnoDB refuses writes at that level if the binary log has statements instead of rows.
+            // InnoDB refuses writes under READ COMMITTED if binlog_format is STATEMENT.
             if (!logsStatements(session)) {
                 session.update("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
             }

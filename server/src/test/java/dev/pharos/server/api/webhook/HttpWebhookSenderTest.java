@@ -117,6 +117,9 @@ final class HttpWebhookSenderTest {
         assertThat(mayBeContent(Format.DINGTALK, "{\"errcode\":410100}")).isFalse();
         assertThat(mayBeContent(Format.WECOM, "{\"errcode\":45009}")).isFalse();
         assertThat(mayBeContent(Format.FEISHU, "{\"code\":11232}")).isFalse();
+        assertThat(mayBeContent(Format.FEISHU, "{\"code\":9499,\"msg\":\"too many request\"}"))
+                .isFalse();
+        assertThat(mayBeContent(Format.FEISHU, "{\"code\":9499,\"msg\":\"Bad Request\"}")).isTrue();
         assertThat(mayBeContent(Format.DINGTALK, "{\"errcode\":430101}")).isTrue();
     }
 
