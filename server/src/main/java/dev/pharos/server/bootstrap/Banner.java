@@ -93,15 +93,25 @@ public final class Banner {
                         folders.data(),
                         folders.logs(),
                         ProcessHandle.current().pid(),
-                        removal(),
+                        limitation(),
                         startMillis);
     }
 
-    /** A removed node runs on, so that it can be taken back. */
-    private String removal() {
+    /** Returns a line that says why this node does not serve clients; empty if it does. */
+    private String limitation() {
         return readiness
                 .removedReason()
                 .map(fault -> "  serves  no client (node-removed): " + fault.message() + "\n")
+                .or(
+                        () ->
+                                readiness
+                                        .unreadyReason()
+                                        .map(
+                                                fault ->
+                                                        "  warning clients are sent to other"
+                                                                + " nodes: "
+                                                                + fault.message()
+                                                                + "\n"))
                 .orElse("");
     }
 

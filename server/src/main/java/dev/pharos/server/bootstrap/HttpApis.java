@@ -323,10 +323,12 @@ final class HttpApis {
             route = new RemovalGate(info.readiness()).over(route);
         }
         if (operation.api() == Api.NAMING_V1) {
-            Route gated = new NamingGate(services.settings()).over(route);
-            return new LinearizableReads(services.barrier(), runtime.tasks()).over(gated);
+            route = new NamingGate(services.settings()).over(route);
         }
-        return operation.api() == Api.CONFIG_V1
+        if (LinearizableReads.isOfServices(operation.path())) {
+            return new LinearizableReads(services.barrier(), runtime.tasks()).over(route);
+        }
+        return LinearizableReads.isOfConfigs(operation.path())
                 ? new LinearizableReads(services.configBarrier(), runtime.tasks()).over(route)
                 : route;
     }

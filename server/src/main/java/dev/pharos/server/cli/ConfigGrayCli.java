@@ -205,8 +205,14 @@ final class ConfigGrayCli implements Callable<Integer> {
         return 0;
     }
 
-    private void printNext(OpsClient ops) {
+    private void printNext(OpsClient ops) throws IOException {
         format.line("Next:");
+        if (ops.needsApproval(options.key().namespace())) {
+            format.line("  " + ops.command("request gray ID --percent N"));
+            format.line("  " + ops.command("request publish ID"));
+            format.line("  " + ops.command(words() + " --stop"));
+            return;
+        }
         for (String step : List.of("--percent N", "--promote", "--stop")) {
             format.line("  " + ops.command(words() + " " + step));
         }

@@ -91,10 +91,7 @@ final class ConfigPutCli implements Callable<Integer> {
             description = "Make a change request with this note, instead of publishing.")
     private Optional<String> request = Optional.empty();
 
-    @Option(
-            names = "--force",
-            description = "With --request: accept a content that does not parse.")
-    private boolean isForced;
+    @Mixin private ForceOption force = new ForceOption();
 
     @Override
     public Integer call() throws IOException {
@@ -148,7 +145,7 @@ final class ConfigPutCli implements Callable<Integer> {
         if (isChecked) {
             throw new IOException("not published: " + what);
         }
-        if (request.isPresent() && !isForced) {
+        if (request.isPresent() && !force.accepts(options.key(), Optional.of(file))) {
             throw new IOException("no request was made: " + what + " (--force accepts it)");
         }
         format.note("pharos: warning: " + what + " (--check refuses such a content)");
@@ -164,7 +161,7 @@ final class ConfigPutCli implements Callable<Integer> {
                         options.key().namespace(),
                         note,
                         List.of(edit),
-                        Map.of("force", String.valueOf(isForced)));
+                        force.parameters(List.of(options.key()), Map.of(options.key(), file)));
         new RequestText(ops, made).outcome("created").forEach(format::line);
         format.result(json -> json.object("request", to -> to.members(made)));
         return 0;

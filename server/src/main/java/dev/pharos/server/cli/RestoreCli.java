@@ -77,7 +77,9 @@ final class RestoreCli implements Callable<Integer> {
                         .println(
                                 "the users, roles and permissions of the backup were not restored."
                                         + " The node takes them from its database at the next"
-                                        + " start");
+                                        + " start. If accounts were changed while the database"
+                                        + " was down, those changes are lost; check them with"
+                                        + " pharos user list");
             } else if (keepsDatabase) {
                 format.err()
                         .println(

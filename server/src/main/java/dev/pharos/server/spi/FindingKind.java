@@ -270,8 +270,9 @@ public enum FindingKind {
     MAJORITY_AWAY(
             "no-majority",
             "this node reaches no majority of the members, and refuses writes that need one:"
-                    + " {missing}",
-            "本节点拒绝需要过半数成员的写入：{missing}",
+                    + " {missing}. Its data may be out of date, and persistent instances keep"
+                    + " their last known health",
+            "本节点拒绝需要过半数成员的写入：{missing}。其数据可能已过期，持久化实例保持最后已知的健康状态",
             "start the missing nodes, or repair the network between them. If most are gone"
                     + " for good, stop this node, and run `pharos backup last.backup` and"
                     + " `pharos restore last.backup --force --keep-database`; put any new"
@@ -588,11 +589,15 @@ public enum FindingKind {
             "数据库连同其中的账号回退到了较早的状态，丢失了这些修改（落后的从库成了主库，或恢复了较旧的转储）",
             "the lost versions are in the folder set-aside of the data folder. Import each zip file"
                     + " with `pharos config import FILE --namespace ID --policy overwrite --apply"
-                    + " --force`; its name begins with the ID. The subfolder gray has gray"
-                    + " releases, to publish again by hand. This finding ends after a day",
+                    + " --force`; its name begins with the ID. Create a lost namespace first. In"
+                    + " a protected namespace, use --request NOTE instead of --apply. The"
+                    + " subfolder gray has gray releases, to publish again by hand. Removed users"
+                    + " and old passwords may be valid again, so check `pharos user list`. This"
+                    + " finding ends after a day",
             "丢失的版本保存在数据目录的 set-aside 中。请用 `pharos config import FILE --namespace ID --policy"
-                    + " overwrite --apply --force` 导入每个 zip 文件，文件名以 ID 开头。子目录 gray"
-                    + " 中是灰度版本，需要手动重新发布。此提示一天后消失"),
+                    + " overwrite --apply --force` 导入每个 zip 文件，文件名以 ID 开头。"
+                    + "如果命名空间已丢失，请先创建。对于受保护的命名空间，请用 --request NOTE 代替 --apply。子目录 gray"
+                    + " 中是灰度版本，需要手动重新发布。已删除的用户和旧密码可能重新生效，请检查 `pharos user list`。此提示一天后消失"),
     VERSIONS_DROPPED(
             "changes-lost",
             "after an operator's decision, the database lacks versions of {count}"

@@ -97,6 +97,7 @@ final class ChangeCommandsTest {
         assertThat(ann(put + " --check", broken).exits(2).err()).contains("line 2, column");
         assertThat(ann(put + " --request n", broken).exits(2).err()).contains("--force");
         ann(put + " --request n --force", broken).exits(0);
+        ann(put + " --request n %", broken, "--force=" + broken).exits(0);
         assertThat(content("put", "a.json")).isEmpty();
         assertThat(ann(put, broken).exits(0).err()).contains("warning", "line 2, column");
 

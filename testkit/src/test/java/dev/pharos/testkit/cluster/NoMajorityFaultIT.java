@@ -38,6 +38,19 @@ final class NoMajorityFaultIT {
                 assertThat(Cli.run("service", "list", "--server", survivor.address()).text())
                         .containsPattern("pharos: warning: This node has had no leader for \\d+ s")
                         .contains("Persistent instances keep their last known health");
+
+                survivor.stop();
+                survivor.restart();
+                await().untilAsserted(
+                                () ->
+                                        assertThat(
+                                                        Cli.run(
+                                                                        "service",
+                                                                        "list",
+                                                                        "--server",
+                                                                        survivor.address())
+                                                                .text())
+                                                .contains("since it started"));
             }
         }
     }

@@ -31,6 +31,9 @@ public final class DataAge {
     private volatile OptionalLong leaderLostNanos = OptionalLong.empty();
     private volatile OptionalLong databaseLostNanos = OptionalLong.empty();
 
+    /** Whether the node has had a leader since it started. If not, the data can be of any age. */
+    private volatile boolean hasHadLeader;
+
     public DataAge(NodeRuntime runtime, Supplier<WriteRefusals> refusals) {
         this.runtime = runtime;
         this.refusals = refusals;
@@ -40,6 +43,9 @@ public final class DataAge {
     public void start() {
         WriteRefusals now = refusals.get();
         leaderLostNanos = lostSince(leaderLostNanos, now.cluster().isPresent());
+        if (now.cluster().isEmpty()) {
+            hasHadLeader = true;
+        }
         databaseLostNanos = lostSince(databaseLostNanos, now.database().isPresent());
         runtime.after(INTERVAL, runtime.tasks(), this::start);
     }
@@ -85,7 +91,8 @@ public final class DataAge {
                                 sentences.add(
                                         "This node has had no leader for "
                                                 + age.toSeconds()
-                                                + " s, so its data may be out of date. Persistent"
+                                                + (hasHadLeader ? " s" : " s, since it started")
+                                                + ", so its data may be out of date. Persistent"
                                                 + " instances keep their last known health."));
         withoutDatabase()
                 .ifPresent(

@@ -57,9 +57,15 @@ public record EncryptionEndpoints(EncryptionService encryption, boolean hasDatab
             return view.trouble();
         }
         String now =
-                "stored in another form: "
-                        + ConfigKey.brief(others)
-                        + "; pharos encryption start or stop converts them";
+                view.key().isEmpty()
+                        ? "these are encrypted, but the cluster has no record of that,"
+                                + " as after the loss of its data folders: "
+                                + ConfigKey.brief(others)
+                                + ". Run pharos encryption start to keep them encrypted, or"
+                                + " pharos encryption stop to store them in clear"
+                        : "these are stored in clear or with another key: "
+                                + ConfigKey.brief(others)
+                                + ". Run pharos encryption start to convert them";
         return view.trouble().isEmpty() ? now : now + "; " + view.trouble();
     }
 }

@@ -10,11 +10,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
- * Linearizable reads. With {@code consistency=strong}, a {@code GET} below {@code /v1/ns} or {@code
- * /v1/cs} sees every durable change that any client knew of before the call. Other reads answer
- * from the state of this node.
+ * Linearizable reads. With {@code consistency=strong}, a {@code GET} of services or configurations
+ * sees every durable change that any client knew of before the call. Other reads answer from the
+ * state of this node.
  *
  * <p>Ephemeral instances have no such order: each node shows what has reached it.
  *
@@ -24,6 +25,10 @@ import java.util.function.Supplier;
 public record LinearizableReads(Supplier<CompletionStage<Void>> barrier, Executor blocking) {
     private static final String NAME = "consistency";
     private static final String STRONG = "strong";
+    private static final Pattern SERVICES =
+            Pattern.compile("/v[123](/admin|/client|/console)?/ns(/|$)");
+    private static final Pattern CONFIGS =
+            Pattern.compile("/v[123](/admin|/client|/console)?/cs(/|$)");
 
     static final Param<Optional<String>> CONSISTENCY =
             raw(NAME)
@@ -32,8 +37,18 @@ public record LinearizableReads(Supplier<CompletionStage<Void>> barrier, Executo
                     .as(LinearizableReads::checked)
                     .optional();
 
-    static boolean isOffered(Api api, String method) {
-        return method.equals("GET") && (api == Api.NAMING_V1 || api == Api.CONFIG_V1);
+    /** Returns whether a path of any API generation is about services. */
+    public static boolean isOfServices(String path) {
+        return SERVICES.matcher(path).lookingAt();
+    }
+
+    /** Returns whether a path of any API generation is about configurations. */
+    public static boolean isOfConfigs(String path) {
+        return CONFIGS.matcher(path).lookingAt();
+    }
+
+    static boolean isOffered(String path, String method) {
+        return method.equals("GET") && (isOfServices(path) || isOfConfigs(path));
     }
 
     private static String checked(String value) {

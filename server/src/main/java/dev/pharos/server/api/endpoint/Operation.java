@@ -37,7 +37,7 @@ public final class Operation {
             Steps known = steps;
             if (known == null) {
                 List<Param<?>> all = new ArrayList<>(endpoint.params());
-                if (LinearizableReads.isOffered(api, method())) {
+                if (LinearizableReads.isOffered(location.path(), method())) {
                     all.add(LinearizableReads.CONSISTENCY);
                 }
                 List<Param<?>> condition = List.copyOf(endpoint.selector().stream().toList());

@@ -116,7 +116,10 @@ record SetAsideFolder(Path path) {
                             gray.content().text());
             String clients =
                     switch (gray.rule()) {
-                        case GrayRelease.AddressRule(String ips) -> "addresses " + ips;
+                        case GrayRelease.AddressRule(String ips) ->
+                                ips.endsWith("%")
+                                        ? "percentage " + ips + " (config gray --percent)"
+                                        : "addresses " + ips;
                         case GrayRelease.TagRule(String tag) -> "tag " + tag;
                     };
             String dataKey = gray.content().encryptedKey();

@@ -127,19 +127,26 @@ public record OpsClient(NodeClient node, String selection) {
                 check);
     }
 
+    /** Returns whether the user needs the approval of a second user to write in a namespace. */
+    public boolean needsApproval(Namespace namespace) throws IOException {
+        return list("/namespace/protection").stream()
+                .anyMatch(
+                        one ->
+                                one.text("namespaceId", "").equals(namespace.id())
+                                        && !one.flag("exempt", false));
+    }
+
     /**
-     * Fails where the user may not write directly. The node's refusal would name another command.
+     * Fails if the user may not write directly. The node's own refusal would name another command.
      */
     public void requireUnprotected(Namespace namespace, String remedy) throws IOException {
-        for (JsonObject one : list("/namespace/protection")) {
-            if (one.text("namespaceId", "").equals(namespace.id()) && !one.flag("exempt", false)) {
-                throw new IOException(
-                        "nothing was changed: "
-                                + namespace.id()
-                                + " is protected, so a second user has to approve ("
-                                + remedy
-                                + ")");
-            }
+        if (needsApproval(namespace)) {
+            throw new IOException(
+                    "nothing was changed: "
+                            + namespace.id()
+                            + " is protected, so a second user has to approve ("
+                            + remedy
+                            + ")");
         }
     }
 

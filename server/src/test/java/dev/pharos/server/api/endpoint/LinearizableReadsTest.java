@@ -54,6 +54,21 @@ final class LinearizableReadsTest {
                 .hasMessageContaining("eventual");
     }
 
+    @Test
+    void isOfferedForServicesAndConfigurationsInEveryGeneration() {
+        assertThat(
+                        List.of(
+                                "/v1/cs/configs",
+                                "/v2/cs/config",
+                                "/v3/admin/cs/config",
+                                "/v3/client/cs/config"))
+                .allMatch(LinearizableReads::isOfConfigs)
+                .noneMatch(LinearizableReads::isOfServices);
+        assertThat(List.of("/v1/ns/instance", "/v2/ns/service", "/v3/console/ns/instance/list"))
+                .allMatch(LinearizableReads::isOfServices);
+        assertThat(LinearizableReads.isOffered("/v3/admin/core/namespace", "GET")).isFalse();
+    }
+
     private CompletableFuture<HttpResponse> ask(String method, String query) {
         Endpoint seen =
                 new Endpoint.Start(method, Access.USER, "Answers")
