@@ -18,6 +18,9 @@ public final class NameExpression implements Predicate<String> {
     private static final int LENGTH_MAX = 512;
     private static final Pattern LITERAL = Pattern.compile("[\\w@:-]*");
 
+    /** Java's undocumented flag for canonical equivalence, which allocates memory at every step. */
+    private static final Pattern CANONICAL_FLAG = Pattern.compile("\\(\\?[a-zA-Z-]*c");
+
     private final String field;
     private final String expression;
     private final boolean isLiteral;
@@ -30,6 +33,9 @@ public final class NameExpression implements Predicate<String> {
         this.isLiteral = LITERAL.matcher(expression).matches();
         if (expression.length() > LENGTH_MAX) {
             throw new FaultException(new Fault.TooLarge(field, expression.length(), LENGTH_MAX));
+        }
+        if (CANONICAL_FLAG.matcher(expression).find()) {
+            throw refused("a regular expression without the flag c");
         }
         try {
             this.pattern = Pattern.compile(isLiteral ? "" : expression);
