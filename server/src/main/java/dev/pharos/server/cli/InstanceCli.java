@@ -43,7 +43,7 @@ abstract sealed class InstanceCli implements Callable<Integer> {
             description = "The column CLUSTER of service show.")
     private String cluster = "";
 
-    /** What a command has done, as a word for JSON and as a sentence. */
+    /** Result of a command, as a word for JSON and as a sentence. */
     record Result(String outcome, String message, int exitCode) {}
 
     /** Changes an instance, which {@code place} names as parameters of a request. */

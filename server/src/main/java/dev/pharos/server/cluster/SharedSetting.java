@@ -6,7 +6,7 @@ package dev.pharos.server.cluster;
  * @param guardsAccess whether a difference lets somebody in at one member whom the others refuse
  */
 public record SharedSetting(String name, String value, Secrecy secrecy, boolean guardsAccess) {
-    /** Who may see the value. */
+    /** Tells who may see the value. */
     public enum Secrecy {
         /** Findings show the value, although they need no login. */
         PUBLIC,

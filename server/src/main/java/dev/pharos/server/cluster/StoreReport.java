@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * What a member tells the other members about its store of configurations.
+ * Report of a member to the other members about its store of configurations.
  *
  * @param mark the store that its settings name
  * @param isRefused whether it has found that this is not the cluster's store

@@ -9,6 +9,7 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.raft.InProcessLinks;
 import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.ClusterView.Cluster;
@@ -17,6 +18,7 @@ import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.PeerLink;
 import dev.pharos.server.spi.PeerLiveness;
 import dev.pharos.server.spi.Subscriber;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +122,27 @@ final class ClusterClientsTest {
         await("a node that answers late is not counted")
                 .until(() -> now(whole.getFirst().relocate(plan)) == 6);
         assertThat(now(whole.get(1).local().relocate(plan))).isEqualTo(4);
+    }
+
+    @Test
+    void asksANodeOfTheLastReleaseForItsProgramsInTheOlderForm() {
+        Own old = own.get(1);
+        hub.drop(old.id());
+        hub.link(old.id())
+                .handle(
+                        PeerLink.Topic.CLIENT_QUERY,
+                        (_, message) -> {
+                            ByteReader in = new ByteReader(ByteBuffer.wrap(message));
+                            return in.int8() == ClientQuery.PROGRAMS_OF_0_3.number()
+                                    ? ClientQuery.PROGRAMS_OF_0_3.answer(in, old)
+                                    : CompletableFuture.failedStage(in.broken("an unknown query"));
+                        });
+
+        await().untilAsserted(
+                        () ->
+                                assertThat(now(whole.getFirst().programs("10.1.0.")))
+                                        .extracting(ClientDirectory.Program::ip)
+                                        .contains("10.1.0.2"));
     }
 
     @Test

@@ -9,7 +9,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** What clients and operators get from a node that has lost its majority. */
+/** Tests what clients and operators get from a node that has lost its majority. */
 final class NoMajorityFaultIT {
     @Test
     void deadPersistentInstanceKeepsItsHealthAndCommandsWarnWithTheAge() throws IOException {

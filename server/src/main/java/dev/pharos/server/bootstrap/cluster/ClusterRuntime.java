@@ -64,7 +64,7 @@ public final class ClusterRuntime implements AutoCloseable {
     private final MemberAgreement agreement;
 
     /**
-     * What this node compares with the other members.
+     * The store and the settings that this node compares with the other members.
      *
      * @param memory memory limits of this node, and those assumed for older nodes
      */

@@ -77,6 +77,26 @@ final class SetAsideFolderTest {
     }
 
     @Test
+    void namesThePercentageAndTheDataKeyOfAGrayRelease() throws IOException {
+        Configuration any = views("dev").getFirst().formal().orElseThrow();
+        GrayRelease gray =
+                new GrayRelease(
+                        new GrayRelease.AddressRule("30%"),
+                        7,
+                        ConfigContent.of("secret", "text", "key1"),
+                        "",
+                        any.created(),
+                        any.modified());
+        ConfigView view = new ConfigView(any.key(), Optional.empty(), List.of(gray), 1);
+
+        Path folder = new SetAsideFolder(path).add(List.of(view), NOW);
+
+        assertThat(folder.resolve("gray/index.txt"))
+                .content()
+                .contains("the percentage 30% (config gray --percent)", "encryptedDataKey key1");
+    }
+
+    @Test
     void deletesFoldersAfterThirtyDays() throws IOException {
         SetAsideFolder aside = new SetAsideFolder(path);
         Path first = aside.add(views("dev"), NOW);

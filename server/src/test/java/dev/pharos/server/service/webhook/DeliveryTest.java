@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What follows when a receiver refuses a message with a publication and an outage. */
+/** Tests what follows when a receiver refuses a message with a publication and an outage. */
 final class DeliveryTest {
     private final SystemRuntime runtime = new SystemRuntime((_, _) -> {});
     private final Receiver receiver = new Receiver();
