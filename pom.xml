@@ -72,6 +72,8 @@
         <tests.included />
         <!-- Whether tests repeat their faults more often. -->
         <tests.long>false</tests.long>
+        <!-- Test classes of testkit that run at once. The long tests load the machine more, so they run fewer. -->
+        <tests.classes>9</tests.classes>
         <!-- Only long tests gain from optimized code. -->
         <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     </properties>
@@ -493,6 +495,7 @@
                 <errorprone.excluded>none</errorprone.excluded>
                 <tests.excluded>pending</tests.excluded>
                 <tests.long>true</tests.long>
+                <tests.classes>4</tests.classes>
                 <tests.compiler />
             </properties>
         </profile>
@@ -502,6 +505,7 @@
             <properties>
                 <tests.excluded>pending</tests.excluded>
                 <tests.long>true</tests.long>
+                <tests.classes>4</tests.classes>
                 <tests.compiler />
                 <tests.included>all</tests.included>
             </properties>

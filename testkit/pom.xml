@@ -57,6 +57,10 @@
                         <include>**/*ClientIT.java</include>
                         <include>**/*FaultIT.java</include>
                     </includes>
+                    <systemPropertyVariables>
+                        <junit.jupiter.execution.parallel.config.fixed.parallelism>${tests.classes}</junit.jupiter.execution.parallel.config.fixed.parallelism>
+                        <junit.jupiter.execution.parallel.config.fixed.max-pool-size>${tests.classes}</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
+                    </systemPropertyVariables>
                 </configuration>
             </plugin>
         </plugins>
