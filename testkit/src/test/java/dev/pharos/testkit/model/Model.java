@@ -262,9 +262,13 @@ final class Model {
      */
     Model withTablesOf(Model dumped, boolean hasPermissionTable) {
         Model mixed = dumped.withLogOf(this, true);
-        mixed.protectedNamespaces.retainAll(protectedNamespaces); // the dump has no safeguards
-        mixed.checkedNamespaces.retainAll(checkedNamespaces);
-        mixed.lostSafeguards.retainAll(lostSafeguards);
+        // The dump leaves the table of safeguards as it is.
+        mixed.protectedNamespaces.clear();
+        mixed.protectedNamespaces.addAll(protectedNamespaces);
+        mixed.checkedNamespaces.clear();
+        mixed.checkedNamespaces.addAll(checkedNamespaces);
+        mixed.lostSafeguards.clear();
+        mixed.lostSafeguards.addAll(lostSafeguards);
         if (!hasPermissionTable) {
             mixed.rights.clear();
             mixed.rights.addAll(rights);
