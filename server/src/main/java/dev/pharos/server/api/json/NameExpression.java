@@ -18,8 +18,11 @@ public final class NameExpression implements Predicate<String> {
     private static final int LENGTH_MAX = 512;
     private static final Pattern LITERAL = Pattern.compile("[\\w@:-]*");
 
-    /** Java's undocumented flag for canonical equivalence, which allocates memory at every step. */
-    private static final Pattern CANONICAL_FLAG = Pattern.compile("\\(\\?[a-zA-Z-]*c");
+    /**
+     * Finds the flag c (canonical equivalence). With that flag, a short expression can allocate
+     * megabytes for one name.
+     */
+    private static final Pattern CANONICAL_FLAG = Pattern.compile("\\(\\?[a-zA-Z]*c[a-zA-Z-]*[:)]");
 
     private final String field;
     private final String expression;

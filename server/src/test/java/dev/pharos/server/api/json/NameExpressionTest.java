@@ -39,6 +39,7 @@ final class NameExpressionTest {
         assertThatThrownBy(() -> new NameExpression("expr", "(?ci)a|(.+)*[b-e]{0,8}-"))
                 .hasMessageContaining("without the flag c");
         assertThat(matches("(?i)C(?:c)", "g@@cc")).isTrue();
+        assertThat(matches("\\(?cart", "g@@cart")).as("an optional parenthesis").isTrue();
     }
 
     private static boolean matches(String expression, String name) {
