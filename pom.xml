@@ -72,7 +72,7 @@
         <tests.included />
         <!-- Whether tests repeat their faults more often. -->
         <tests.long>false</tests.long>
-        <!-- Test classes of testkit that run at once. The long tests load the machine more, so they run fewer. -->
+        <!-- Number of testkit classes that run at once. It is lower with the long tests, because they need more CPU. -->
         <tests.classes>9</tests.classes>
         <!-- Only long tests gain from optimized code. -->
         <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>

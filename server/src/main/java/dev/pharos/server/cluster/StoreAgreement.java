@@ -180,7 +180,7 @@ public final class StoreAgreement implements ClusterStore {
         StoreRule rule =
                 new StoreRule(now.self().id(), address, mark, hasCopy, now.own().voters(), others);
         Verdict verdict = rule.decide();
-        isReplacingDatabase = rule.isReplacingLostDatabase() && !rule.hasWitness();
+        isReplacingDatabase = rule.isReplacingLostDatabase() && !rule.hasMemberWithSameStore();
         if (!(verdict instanceof Verdict.Refuse)) {
             outvotedSinceMillis = OptionalLong.empty();
         }
@@ -188,7 +188,7 @@ public final class StoreAgreement implements ClusterStore {
             case Verdict.Use(Standing standing) -> {
                 // A refusal ends only when another member reports the same store. It does not end
                 // because the members that use another store are down.
-                if (refused.isEmpty() || rule.hasWitness()) {
+                if (refused.isEmpty() || rule.hasMemberWithSameStore()) {
                     granted = Optional.of(standing);
                     refused = Optional.empty();
                 }

@@ -79,7 +79,7 @@ record StoreRule(
     }
 
     /** Returns whether a confirmed member uses the same store as this node. */
-    boolean hasWitness() {
+    boolean hasMemberWithSameStore() {
         return others.stream().anyMatch(other -> other.match() == Match.SAME);
     }
 
@@ -108,7 +108,7 @@ record StoreRule(
 
     private Verdict decideFirst() {
         Standing confirmed = isSwitching() ? Standing.MOVING : Standing.CONFIRMED;
-        if (hasWitness()) {
+        if (hasMemberWithSameStore()) {
             return new Verdict.Use(confirmed);
         }
         if (isReplacingLostDatabase()) {

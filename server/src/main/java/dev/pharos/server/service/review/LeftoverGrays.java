@@ -22,10 +22,10 @@ import java.util.Optional;
  */
 public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
     /**
-     * The tables of Nacos 1 have no history of gray releases, so a missing history alone proves no
-     * age.
+     * Age from which a gray release without a history counts as left over. A new gray release can
+     * lack a history too, because older tables record none.
      */
-    private static final Duration HISTORY_AGE_MIN = Duration.ofDays(1);
+    private static final Duration LEFTOVER_AGE_MIN = Duration.ofDays(1);
 
     /**
      * Returns one finding for each cause. It counts the configurations, and names the first of
@@ -78,7 +78,7 @@ public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
             return Optional.empty();
         }
         if (configs.history(view.key()).isEmpty()) {
-            long before = requests.log().runtime().millis() - HISTORY_AGE_MIN.toMillis();
+            long before = requests.log().runtime().millis() - LEFTOVER_AGE_MIN.toMillis();
             return view.grays().stream()
                     .filter(gray -> gray.modified().atMillis() < before)
                     .findFirst();
