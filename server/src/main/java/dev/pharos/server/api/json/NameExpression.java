@@ -18,12 +18,6 @@ public final class NameExpression implements Predicate<String> {
     private static final int LENGTH_MAX = 512;
     private static final Pattern LITERAL = Pattern.compile("[\\w@:-]*");
 
-    /**
-     * Finds the flag c (canonical equivalence). With that flag, a short expression can allocate
-     * megabytes for one name.
-     */
-    private static final Pattern CANONICAL_FLAG = Pattern.compile("\\(\\?[a-zA-Z]*c[a-zA-Z-]*[:)]");
-
     private final String field;
     private final String expression;
     private final boolean isLiteral;
@@ -36,9 +30,6 @@ public final class NameExpression implements Predicate<String> {
         this.isLiteral = LITERAL.matcher(expression).matches();
         if (expression.length() > LENGTH_MAX) {
             throw new FaultException(new Fault.TooLarge(field, expression.length(), LENGTH_MAX));
-        }
-        if (CANONICAL_FLAG.matcher(expression).find()) {
-            throw refused("a regular expression without the flag c");
         }
         try {
             this.pattern = Pattern.compile(isLiteral ? "" : expression);

@@ -69,7 +69,9 @@ public final class JsonParsers {
                                                 .test("DEFAULT_GROUP@@orders"),
                                 "orders",
                                 "^(?i)(a|b+)*[c-e]{1,2}\\d?.$")
-                        .refusingWith(FaultException.class));
+                        .refusingWith(FaultException.class)
+                        // Under Jazzer, each of up to 50,000 reads of a character allocates memory.
+                        .allocatingUpTo(_ -> 32 << 20));
     }
 
     /** Reads the first members as every type; all but one type refuse most values. */

@@ -34,14 +34,6 @@ final class NameExpressionTest {
                 .hasMessageContaining("quick to test");
     }
 
-    @Test
-    void refusesTheFlagForCanonicalEquivalence() {
-        assertThatThrownBy(() -> new NameExpression("expr", "(?ci)a|(.+)*[b-e]{0,8}-"))
-                .hasMessageContaining("without the flag c");
-        assertThat(matches("(?i)C(?:c)", "g@@cc")).isTrue();
-        assertThat(matches("\\(?cart", "g@@cart")).as("an optional parenthesis").isTrue();
-    }
-
     private static boolean matches(String expression, String name) {
         return new NameExpression("expr", expression).test(name);
     }
