@@ -23,15 +23,17 @@ final class ServiceHistoryFaultIT {
             "preserved.heart.beat.interval=500,preserved.heart.beat.timeout=1000,"
                     + "preserved.ip.delete.timeout=1000";
 
+    /** A service whose instance was registered at the follower and found dead by the leader. */
+    private record FailedCheck(String service, NodeProcess leader, NodeProcess follower) {}
+
     @Test
     void everyNodeKnowsTheReasonsAndTheEventsOutliveANode() {
         try (NodeCluster cluster =
                 NodeCluster.start(Path.of("target", "service-history"), 3, NO_LOGIN)) {
             List<NodeProcess> nodes = cluster.nodes();
-            NodeProcess leader = cluster.awaitLeader();
-            NodeProcess follower = cluster.follower();
-            // Nothing listens at port 1.
-            change(follower, "POST", "dead", "port", "1", "ephemeral", "false");
+            FailedCheck dead = failCheckWithinOneTerm(cluster);
+            NodeProcess leader = dead.leader();
+            NodeProcess follower = dead.follower();
             change(follower, "POST", "silent", "port", "80", "metadata", BRIEF);
             // One node owns the address; the other two forward their requests to it.
             List<String> requests = new ArrayList<>();
@@ -48,7 +50,7 @@ final class ServiceHistoryFaultIT {
                 await().untilAsserted(
                                 () -> {
                                     assertThat(events(node, "orders")).isEqualTo(requests);
-                                    assertThat(events(node, "dead"))
+                                    assertThat(events(node, dead.service()))
                                             .containsExactly(
                                                     "REGISTERED REQUEST " + follower.address(),
                                                     "UNHEALTHY CHECK " + leader.address());
@@ -63,13 +65,20 @@ final class ServiceHistoryFaultIT {
             await().untilAsserted(
                             () -> {
                                 assertThat(events(follower, "orders")).hasSameSizeAs(requests);
-                                assertThat(events(follower, "dead"))
+                                assertThat(events(follower, dead.service()))
                                         .hasSize(2)
                                         .last()
                                         .asString()
                                         .startsWith("UNHEALTHY CHECK_ELSEWHERE");
                             });
-            assertThat(Cli.run("service", "history", "dead", "--server", follower.address()).text())
+            assertThat(
+                            Cli.run(
+                                            "service",
+                                            "history",
+                                            dead.service(),
+                                            "--server",
+                                            follower.address())
+                                    .text())
                     .contains(
                             "unhealthy",
                             "request from 127.0.0.1",
@@ -99,6 +108,32 @@ final class ServiceHistoryFaultIT {
                     .hasSize(2)
                     .endsWith("REMOVED REQUEST " + upgraded.address());
             assertThat(history(upgraded, "orders")).contains("\"silentNodes\":[\"" + old.address());
+        }
+    }
+
+    /**
+     * Registers a dead instance and waits until it is unhealthy. Repeats this with a new service
+     * after an election, because a node forgets its checks when it loses the lead.
+     */
+    private static FailedCheck failCheckWithinOneTerm(NodeCluster cluster) {
+        for (int attempt = 1; attempt <= 5; attempt++) {
+            String service = "dead-" + attempt;
+            NodeProcess leader = cluster.awaitLeader();
+            RaftRoles.Peer before = ownRole(leader);
+            NodeProcess follower = cluster.follower();
+            // Nothing listens at port 1.
+            change(follower, "POST", service, "port", "1", "ephemeral", "false");
+            await().until(() -> history(leader, service).contains("UNHEALTHY"));
+            if (before.role().equals("LEADER") && ownRole(leader).equals(before)) {
+                return new FailedCheck(service, leader, follower);
+            }
+        }
+        throw new AssertionError("the cluster had an election during each attempt");
+    }
+
+    private static RaftRoles.Peer ownRole(NodeProcess node) {
+        try (Curl curl = new Curl(node.address())) {
+            return RaftRoles.seenBy(curl).of(node.address());
         }
     }
 

@@ -108,6 +108,12 @@ final class WindowsTest {
         try (Curl one = new Curl(members.get(0));
                 Curl two = new Curl(members.get(1))) {
             awaitWrites(one, nodes.get(0));
+            // Two nodes accept writes before the third has joined, but they cannot survive a kill.
+            for (String member : members) {
+                try (Curl curl = new Curl(member)) {
+                    await().ignoreExceptions().until(() -> curl.isInClusterOf(3));
+                }
+            }
             await().ignoreExceptions().untilAsserted(() -> publish(one, "before"));
             kill(homes.get(0), nodes.get(0));
             await().ignoreExceptions().untilAsserted(() -> publish(two, "after"));

@@ -1,9 +1,11 @@
 package dev.pharos.testkit.simulation;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Simulates the replication of ephemeral instances between several nodes, on one thread and in
@@ -26,6 +28,7 @@ final class EphemeralSim {
 
     @Test
     @Tag("all")
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
     void convergesAfterFaultsWithManySeeds() {
         each(SEEDS + 1, MANY, false);
     }
@@ -38,6 +41,7 @@ final class EphemeralSim {
 
     @Test
     @Tag("all")
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
     void convergesWhenFoldersAreLostWithManySeeds() {
         each(LOSING_SEEDS + 1, MANY, true);
     }
