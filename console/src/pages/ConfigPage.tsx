@@ -75,6 +75,8 @@ function StoredConfig({ place }: { place: ConfigKey }) {
   const parts = { place, current, grays };
   const showsDelivery =
     isFollowing || state.tab === 'listeners' || (state.tab === 'gray' && grays.length > 0);
+  // After a publication for all clients, listeners on a gray release count as held back.
+  const countsGray = grays.length > 0 && (state.tab === 'gray' || !isFollowing);
 
   return (
     <>
@@ -111,7 +113,7 @@ function StoredConfig({ place }: { place: ConfigKey }) {
         renderTabBar={(props, TabBar) => (
           <>
             <TabBar {...props} />
-            {showsDelivery && <Delivery subject={place} isGray={grays.length > 0} />}
+            {showsDelivery && <Delivery subject={place} isGray={countsGray} />}
           </>
         )}
         items={[
