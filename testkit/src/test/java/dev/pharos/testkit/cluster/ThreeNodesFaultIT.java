@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
@@ -43,6 +45,7 @@ final class ThreeNodesFaultIT {
 
     @Test
     @Tag("all")
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
     void staysLinearizableForLong() throws Exception {
         runWithFaults("long", 60);
     }

@@ -2,6 +2,7 @@ package dev.pharos.testkit.fault.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -14,8 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Shows that the judge can fail: for each promise, nodes with a bug that breaks it are caught. */
-@Tag("all")
-@ResourceLock("cut cables")
 final class PlantedBugFaultIT {
     private static final Path FOLDER = Path.of("target", "planted");
     private static final int ROUNDS_MAX = 8;
@@ -29,7 +28,7 @@ final class PlantedBugFaultIT {
             case NO_FALSE_ABSENCE ->
                     new Bug("server.cluster.raft.MemberMonitor.isolation", FaultKind.CUT_BOTH_WAYS);
             case LINEARIZABLE ->
-                    new Bug("core.config.ConfigCommand$Expected.isMet", FaultKind.KILL_LEADER);
+                    new Bug("core.config.ConfigCommand$Expected.acceptsMd5", FaultKind.KILL_LEADER);
             case LISTENERS_FOLLOW ->
                     new Bug(
                             "server.service.config.ConfigService.findDiffering",
@@ -46,8 +45,21 @@ final class PlantedBugFaultIT {
         };
     }
 
+    /** Fails at once when a method is renamed, because the long test runs only with --all. */
     @ParameterizedTest
     @EnumSource
+    void namesAMethodThatExists(Promise promise) throws Exception {
+        String method = "dev.pharos." + bugAgainst(promise).method;
+        int dot = method.lastIndexOf('.');
+        assertThat(Class.forName(method.substring(0, dot)).getDeclaredMethods())
+                .extracting(Method::getName)
+                .contains(method.substring(dot + 1));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("all")
+    @ResourceLock("cut cables")
     void catchesABugAgainst(Promise promise) throws Exception {
         Bug bug = bugAgainst(promise);
         List<String> flags = PlantedBug.flags("dev.pharos." + bug.method, FOLDER);
