@@ -263,6 +263,10 @@ export interface ClusterStatus {
   noLeaderMillis?: number;
   /** For how long the node has been unable to use its database; absent if it can. */
   noDatabaseMillis?: number;
+  /** False if the node has had no leader since it started. */
+  hasHadLeader?: boolean;
+  /** False if the node has been unable to use its database since it started. */
+  hasHadDatabase?: boolean;
 }
 
 /** Reason why changes are refused: of configurations and namespaces, of all else, or both. */

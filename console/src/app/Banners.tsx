@@ -46,7 +46,8 @@ export function StatusBanner() {
   }
   const ageOf = (changes: Refusal['changes']) => {
     const since = changes === 'configs' ? noDatabaseSince : noLeaderSince;
-    return since !== undefined && <Age since={since} />;
+    const wasInSync = changes === 'configs' ? data?.hasHadDatabase : data?.hasHadLeader;
+    return since !== undefined && <Age since={since} isNodeStart={wasInSync === false} />;
   };
   const details = <Link to={pathIn('/cluster', namespaceId)}>{t('All details')}</Link>;
   const ofDatabase = (data?.findings ?? []).filter(({ name }) =>

@@ -9,20 +9,23 @@ const UNITS: Record<string, string> = { d: '天', h: '小时', min: '分', s: '�
 const inChinese = (text: string) => text.replace(/[a-z]+/g, (unit) => UNITS[unit] ?? unit);
 
 /** Says since when data may be out of date, and counts the time that has passed. */
-export function Age({ since }: { since: number }) {
+export function Age({ since, isNodeStart = false }: { since: number; isNodeStart?: boolean }) {
   const { t, language } = useTranslation();
   const [now, setNow] = useState(Date.now);
   useEffect(() => {
     const timer = setInterval(() => setNow(Date.now()), TICK_MILLIS);
     return () => clearInterval(timer);
   }, []);
+  const values = {
+    time: clock(since),
+    age: language === 'zh' ? inChinese(span(now - since)) : span(now - since),
+  };
   // A screen reader would otherwise announce the surrounding alert every second.
   return (
     <span aria-live="off" data-age>
-      {t('What you see may be out of date since {time} ({age} ago).', {
-        time: clock(since),
-        age: language === 'zh' ? inChinese(span(now - since)) : span(now - since),
-      })}
+      {isNodeStart
+        ? t('The node started at {time} ({age} ago). What you see may be much older.', values)
+        : t('What you see may be out of date since {time} ({age} ago).', values)}
     </span>
   );
 }

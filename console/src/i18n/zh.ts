@@ -710,6 +710,8 @@ export const zh = {
   'What you change here stays when the instance registers again, until you reset it.':
     '在此所做的修改在实例重新注册后依然有效，直到重置为止。',
   'What you propose now': '您现在提交的内容',
+  'The node started at {time} ({age} ago). What you see may be much older.':
+    '节点启动于 {time}（{age}前）。显示的内容可能比这更旧。',
   'What you see may be out of date since {time} ({age} ago).':
     '自 {time}（{age}前）起，页面上的数据可能已过期。',
   When: '时间',

@@ -108,8 +108,7 @@ public final class Banner {
                                         .unreadyReason()
                                         .map(
                                                 fault ->
-                                                        "  warning clients are sent to other"
-                                                                + " nodes: "
+                                                        "  warning this node is not ready: "
                                                                 + fault.message()
                                                                 + "\n"))
                 .orElse("");

@@ -335,10 +335,12 @@ final class HttpApis {
 
     /** Returns the page of metrics, if the actuator exposes it. */
     private Optional<Supplier<HttpResponse>> exposedMetrics() {
+        return exposesMetrics(settings) ? Optional.of(info.metrics()) : Optional.empty();
+    }
+
+    static boolean exposesMetrics(Settings settings) {
         List<String> exposed = List.of(settings.of(SettingKeys.ACTUATOR).split("[, ]+", -1));
-        return exposed.contains("prometheus") || exposed.contains("*")
-                ? Optional.of(info.metrics())
-                : Optional.empty();
+        return exposed.contains("prometheus") || exposed.contains("*");
     }
 
     /**

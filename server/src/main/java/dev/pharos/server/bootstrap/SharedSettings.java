@@ -12,10 +12,14 @@ final class SharedSettings {
     private SharedSettings() {}
 
     static List<SharedSetting> of(Settings settings) {
-        // An empty server.ssl.enabled depends on the certificate, so its effect is compared.
+        // Different values of these two settings can have the same effect, so compare the effect.
         Settings effective =
                 settings.with(
-                        SettingKeys.HTTP_TLS, String.valueOf(new TlsPorts(settings).isHttpOn()));
+                                SettingKeys.HTTP_TLS,
+                                String.valueOf(new TlsPorts(settings).isHttpOn()))
+                        .with(
+                                SettingKeys.ACTUATOR,
+                                HttpApis.exposesMetrics(settings) ? "health,prometheus" : "health");
         return SettingKeys.all().stream()
                 .filter(key -> List.of(Agreement.EQUAL, Agreement.GUARD).contains(key.agreement()))
                 .map(key -> of(key, effective))

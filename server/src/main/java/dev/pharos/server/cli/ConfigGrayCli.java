@@ -176,7 +176,7 @@ final class ConfigGrayCli implements Callable<Integer> {
         }
         ops.change("PUT", GRAY, form, words());
         format.line("released " + options + " to " + gray.clients());
-        printNext(ops);
+        printNext(ops, false);
     }
 
     private int show(OpsClient ops, List<JsonObject> releases) throws IOException {
@@ -201,13 +201,13 @@ final class ConfigGrayCli implements Callable<Integer> {
                             + Words.time(one.number("modifyTime", 0)));
             LineDiff.between(published, one.text("content", "")).forEach(format::line);
         }
-        printNext(ops);
+        printNext(ops, ops.needsApproval(options.key().namespace()));
         return 0;
     }
 
-    private void printNext(OpsClient ops) throws IOException {
+    private void printNext(OpsClient ops, boolean needsApproval) {
         format.line("Next:");
-        if (ops.needsApproval(options.key().namespace())) {
+        if (needsApproval) {
             format.line("  " + ops.command("request gray ID --percent N"));
             format.line("  " + ops.command("request publish ID"));
             format.line("  " + ops.command(words() + " --stop"));

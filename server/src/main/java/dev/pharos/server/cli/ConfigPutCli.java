@@ -88,7 +88,9 @@ final class ConfigPutCli implements Callable<Integer> {
     @Option(
             names = "--request",
             paramLabel = "NOTE",
-            description = "Make a change request with this note, instead of publishing.")
+            description =
+                    "Make a change request with this note, instead of publishing. The option"
+                            + " --force has an effect only together with this option.")
     private Optional<String> request = Optional.empty();
 
     @Mixin private ForceOption force = new ForceOption();

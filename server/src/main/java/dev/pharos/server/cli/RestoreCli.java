@@ -83,9 +83,11 @@ final class RestoreCli implements Callable<Integer> {
             } else if (keepsDatabase) {
                 format.err()
                         .println(
-                                "--keep-database was ignored, because this node has run without a"
-                                        + " database. If the node has a database now, repeat this"
-                                        + " command before you start it");
+                                "--keep-database was ignored, because this data folder was last"
+                                        + " used without a database. The accounts of the backup"
+                                        + " were restored. If you have configured a database since"
+                                        + " then, run this command again before you start the"
+                                        + " node");
             }
             format.err().println(backupSummary.describeSafeguards());
         }

@@ -180,7 +180,11 @@ public final class StoreAgreement implements ClusterStore {
         StoreRule rule =
                 new StoreRule(now.self().id(), address, mark, hasCopy, now.own().voters(), others);
         Verdict verdict = rule.decide();
-        isReplacingDatabase = rule.isReplacingLostDatabase() && !rule.hasMemberWithSameStore();
+        // The flag stays set when the members with the old database stop reporting.
+        isReplacingDatabase =
+                (isReplacingDatabase || rule.isReplacingLostDatabase())
+                        && !rule.hasMemberWithSameStore()
+                        && !rule.isConfirmed();
         if (!(verdict instanceof Verdict.Refuse)) {
             outvotedSinceMillis = OptionalLong.empty();
         }

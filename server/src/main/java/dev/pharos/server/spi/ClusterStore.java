@@ -76,8 +76,8 @@ public interface ClusterStore {
     Optional<Fault.Unavailable> refusal();
 
     /**
-     * Returns whether this node names a new database that no other member uses, because the old
-     * database is lost. Only an operator can then make the new database the cluster's store.
+     * Returns whether the old database is lost and only this node is configured for a new database.
+     * Only an operator can then make the new database the cluster's store.
      */
     boolean isReplacingDatabase();
 

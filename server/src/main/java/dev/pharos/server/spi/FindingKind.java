@@ -437,9 +437,9 @@ public enum FindingKind {
     // Gray releases and the safeguards of namespaces.
     GRAY_OF_REMOVED(
             "gray-left-over",
-            "clients still get a gray release of {name}, although no content is published for"
-                    + " all clients. Configurations in this state: {count}",
-            "客户端仍会获取 {name} 的灰度版本，但该配置已没有正式版本。处于此状态的配置共 {count} 个",
+            "clients still get a gray release of {name}, although the configuration has"
+                    + " no regular version. Configurations in this state: {count}",
+            "客户端仍会获取 {name} 的灰度版本，但该配置没有正式版本。处于此状态的配置共 {count} 个",
             "stop the gray release with `pharos config gray {arguments} --stop`, or publish the"
                     + " configuration again. `pharos config list` shows all gray releases of a"
                     + " namespace",
@@ -605,10 +605,13 @@ public enum FindingKind {
             "按运维人员的决定，数据库中已没有本节点提供过的 {count} 个配置的版本",
             "these versions are in the folder set-aside of the data folder. Import each zip file"
                     + " with `pharos config import FILE --namespace ID --policy overwrite --apply"
-                    + " --force`; its name begins with the ID. The subfolder gray has gray"
-                    + " releases, to publish again by hand. This finding ends after a day",
+                    + " --force`; its name begins with the ID. Create a lost namespace first. In a"
+                    + " protected namespace, use --request NOTE instead of --apply. The subfolder"
+                    + " gray has gray releases, to publish again by hand. This finding ends after a"
+                    + " day",
             "这些版本保存在数据目录的 set-aside 中。请用 `pharos config import FILE --namespace ID --policy"
-                    + " overwrite --apply --force` 导入每个 zip 文件，文件名以 ID 开头。子目录 gray"
+                    + " overwrite --apply --force` 导入每个 zip 文件，文件名以 ID 开头。"
+                    + "如果命名空间已丢失，请先创建。对于受保护的命名空间，请用 --request NOTE 代替 --apply。子目录 gray"
                     + " 中是灰度版本，需要手动重新发布。此提示一天后消失"),
 
     // The node and its machine.

@@ -12,8 +12,8 @@ public interface Readiness {
     Optional<Fault> unreadyReason();
 
     /**
-     * Returns why this node is not ready. A drain does not count, and neither does a store of
-     * configurations that is not the cluster's store, because the node still has all services.
+     * Returns why this node is not ready. A drain, a database outage and a wrong store of
+     * configurations do not count, because the node still has all services.
      */
     default Optional<Fault> outageReason() {
         return unreadyReason();

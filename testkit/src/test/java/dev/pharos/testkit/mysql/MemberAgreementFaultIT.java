@@ -12,6 +12,7 @@ import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -207,9 +208,18 @@ final class MemberAgreementFaultIT {
                 restart(odd, url("staging"));
 
                 await().until(() -> doctor(odd).contains("database-replaced"));
+                cluster.nodes().stream().skip(1).forEach(NodeProcess::kill);
                 try (Curl curl = new Curl(odd.address())) {
-                    assertThat(curl.send("GET", CONFIGS, "dataId", "app", "group", "G").body())
-                            .doesNotContain("of staging");
+                    // Longer than the reports of the killed members count.
+                    await().during(Duration.ofSeconds(15))
+                            .atMost(Duration.ofSeconds(45))
+                            .until(
+                                    () ->
+                                            !curl.send(
+                                                            "GET", CONFIGS, "dataId", "app",
+                                                            "group", "G")
+                                                    .body()
+                                                    .contains("of staging"));
                 }
             }
         }

@@ -33,7 +33,7 @@ public final class ConsoleFiles implements Endpoints {
     private static final String NONCE = "__NONCE__";
     private static final int NONCE_BYTES = 16;
     private static final String MISSING =
-            "This node was built without its web console. Install Node.js 20.19 or newer, and build"
+            "This node was built without its web console. Install Node.js 22.12 or newer, and build"
                     + " again. Everything else works without it.\n";
 
     private static final String FOR_GOOD = "public, max-age=31536000, immutable";

@@ -31,8 +31,8 @@ public final class DataAge {
     private volatile OptionalLong leaderLostNanos = OptionalLong.empty();
     private volatile OptionalLong databaseLostNanos = OptionalLong.empty();
 
-    /** Whether the node has had a leader since it started. If not, the data can be of any age. */
     private volatile boolean hasHadLeader;
+    private volatile boolean hasHadDatabase;
 
     public DataAge(NodeRuntime runtime, Supplier<WriteRefusals> refusals) {
         this.runtime = runtime;
@@ -47,6 +47,9 @@ public final class DataAge {
             hasHadLeader = true;
         }
         databaseLostNanos = lostSince(databaseLostNanos, now.database().isPresent());
+        if (now.database().isEmpty()) {
+            hasHadDatabase = true;
+        }
         runtime.after(INTERVAL, runtime.tasks(), this::start);
     }
 
@@ -72,6 +75,22 @@ public final class DataAge {
         return age(databaseLostNanos);
     }
 
+    /**
+     * Returns whether this node has had a leader since it started. If not, its data can be of any
+     * age.
+     */
+    public boolean hasHadLeader() {
+        return hasHadLeader;
+    }
+
+    /**
+     * Returns whether this node has used its database since it started. If not, its configurations
+     * can be of any age.
+     */
+    public boolean hasHadDatabase() {
+        return hasHadDatabase;
+    }
+
     /** Returns a route whose responses have the {@link #HEADER} while this node is cut off. */
     public Route over(Route route) {
         return route.servedBy(
@@ -85,24 +104,32 @@ public final class DataAge {
 
     private HttpResponse marked(HttpResponse response) {
         List<String> sentences = new ArrayList<>();
-        withoutLeader()
-                .ifPresent(
-                        age ->
-                                sentences.add(
-                                        "This node has had no leader for "
-                                                + age.toSeconds()
-                                                + (hasHadLeader ? " s" : " s, since it started")
-                                                + ", so its data may be out of date. Persistent"
-                                                + " instances keep their last known health."));
-        withoutDatabase()
-                .ifPresent(
-                        age ->
-                                sentences.add(
-                                        "This node has been unable to use its database for "
-                                                + age.toSeconds()
-                                                + " s, so its configurations may be out of date."));
+        withoutLeader().map(this::describeNoLeader).ifPresent(sentences::add);
+        withoutDatabase().map(this::describeNoDatabase).ifPresent(sentences::add);
         return sentences.isEmpty()
                 ? response
                 : response.withHeader(HEADER, String.join(" ", sentences));
+    }
+
+    private String describeNoLeader(Duration age) {
+        String cause =
+                hasHadLeader
+                        ? "This node has had no leader for "
+                                + age.toSeconds()
+                                + " s, so its data may be out of date."
+                        : "This node has had no leader since it started "
+                                + age.toSeconds()
+                                + " s ago. Its data may be much older than that.";
+        return cause + " Persistent instances keep their last known health.";
+    }
+
+    private String describeNoDatabase(Duration age) {
+        return hasHadDatabase
+                ? "This node has been unable to use its database for "
+                        + age.toSeconds()
+                        + " s, so its configurations may be out of date."
+                : "This node has been unable to use its database since it started "
+                        + age.toSeconds()
+                        + " s ago. Its configurations may be much older than that.";
     }
 }

@@ -127,9 +127,17 @@ public record OverviewEndpoints(
                     view.whyNoLeader()
                             .ifPresent(reason -> json.text("noLeaderZh", reason.chinese()));
                     dataAge.withoutLeader()
-                            .ifPresent(age -> json.number("noLeaderMillis", age.toMillis()));
+                            .ifPresent(
+                                    age ->
+                                            json.number("noLeaderMillis", age.toMillis())
+                                                    .flag("hasHadLeader", dataAge.hasHadLeader()));
                     dataAge.withoutDatabase()
-                            .ifPresent(age -> json.number("noDatabaseMillis", age.toMillis()));
+                            .ifPresent(
+                                    age ->
+                                            json.number("noDatabaseMillis", age.toMillis())
+                                                    .flag(
+                                                            "hasHadDatabase",
+                                                            dataAge.hasHadDatabase()));
                     json.objects(
                             "findings",
                             findings.shownTo(counts.access().mayRead(caller)),

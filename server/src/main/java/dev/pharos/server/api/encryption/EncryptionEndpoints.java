@@ -56,16 +56,25 @@ public record EncryptionEndpoints(EncryptionService encryption, boolean hasDatab
         if (others.isEmpty()) {
             return view.trouble();
         }
-        String now =
-                view.key().isEmpty()
-                        ? "these are encrypted, but the cluster has no record of that,"
-                                + " as after the loss of its data folders: "
-                                + ConfigKey.brief(others)
-                                + ". Run pharos encryption start to keep them encrypted, or"
-                                + " pharos encryption stop to store them in clear"
-                        : "these are stored in clear or with another key: "
-                                + ConfigKey.brief(others)
-                                + ". Run pharos encryption start to convert them";
+        String now = describeUnconverted(view, ConfigKey.brief(others));
         return view.trouble().isEmpty() ? now : now + "; " + view.trouble();
+    }
+
+    private static String describeUnconverted(EncryptionView view, String names) {
+        if (view.phase() == Phase.UNUSED) {
+            return "these configurations are encrypted, but encryption is off in the cluster: "
+                    + names
+                    + ". This can happen after the data folders were lost. Run pharos encryption"
+                    + " start to keep them encrypted, or pharos encryption stop to store them in"
+                    + " clear";
+        }
+        return view.key().isEmpty()
+                ? "these configurations are still encrypted: "
+                        + names
+                        + ". Make sure that the key file has their key, and run pharos encryption"
+                        + " stop again"
+                : "these are stored in clear or with another key: "
+                        + names
+                        + ". Run pharos encryption start to convert them";
     }
 }

@@ -54,11 +54,11 @@ public record PendingRestore(Path folder, RestorePolicy policy, String backup) {
     public void completeWithoutDatabase() throws IOException {
         if (policy == RestorePolicy.KEEP) {
             throw new IOException(
-                    "the data folder was restored with --keep-database, so it has no accounts,"
-                            + " but the settings name no database (expected: the settings of the"
-                            + " database; or run `"
+                    "the data folder was restored with --keep-database, so the node takes its"
+                            + " accounts from the database. But the settings name no database. Add"
+                            + " the database settings, or run `"
                             + forcedCommand()
-                            + "` to restore the accounts too)");
+                            + "` to restore the accounts from the backup");
         }
         complete();
     }

@@ -8,6 +8,7 @@ import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.transfer.ConfigArchive;
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.text.ShellWords;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URLEncoder;
@@ -116,10 +117,7 @@ record SetAsideFolder(Path path) {
                             gray.content().text());
             String clients =
                     switch (gray.rule()) {
-                        case GrayRelease.AddressRule(String ips) ->
-                                ips.endsWith("%")
-                                        ? "percentage " + ips + " (config gray --percent)"
-                                        : "addresses " + ips;
+                        case GrayRelease.AddressRule rule -> "clients " + options(rule);
                         case GrayRelease.TagRule(String tag) -> "tag " + tag;
                     };
             String dataKey = gray.content().encryptedKey();
@@ -140,6 +138,20 @@ record SetAsideFolder(Path path) {
             FileUtils.sync(index);
             FileUtils.sync(folder);
         }
+    }
+
+    /** Returns the options of {@code config gray} that select the clients of a rule. */
+    private static String options(GrayRelease.AddressRule rule) {
+        List<String> options = new ArrayList<>();
+        for (String entry : rule.ips().split(",", -1)) {
+            if (!entry.isEmpty() && !entry.equals(rule.percent() + "%")) {
+                options.add("--address " + ShellWords.quoted(entry));
+            }
+        }
+        if (rule.percent() > 0) {
+            options.add("--percent " + rule.percent());
+        }
+        return String.join(" ", options);
     }
 
     /**

@@ -5,7 +5,9 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import java.util.Optional;
 
-/** An edit that a change request can have. {@link ChangePlanner} works out what it will change. */
+/**
+ * An edit that is allowed in a change request. {@link ChangePlanner} works out what it will change.
+ */
 public sealed interface ProposedEdit
         permits ConfigEdit.Patch, ConfigEdit.Remove, ConfigEdit.Keep, ProposedEdit.Copy {
     ConfigKey key();

@@ -22,8 +22,8 @@ import java.util.Optional;
  */
 public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
     /**
-     * Age from which a gray release without a history counts as left over. A new gray release can
-     * lack a history too, because older tables record none.
+     * A gray release counts as left over after this time if the history shows no regular version.
+     * It cannot count at once, because a configuration can begin as a gray release.
      */
     private static final Duration LEFTOVER_AGE_MIN = Duration.ofDays(1);
 
@@ -77,10 +77,11 @@ public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
         if (view.formal().isPresent()) {
             return Optional.empty();
         }
-        if (configs.history(view.key()).isEmpty()) {
+        if (configs.history(view.key()).stream().allMatch(row -> row.gray().isPresent())) {
             long before = requests.log().runtime().millis() - LEFTOVER_AGE_MIN.toMillis();
             return view.grays().stream()
                     .filter(gray -> gray.modified().atMillis() < before)
+                    .filter(gray -> !hasHistory(view.key(), gray))
                     .findFirst();
         }
         return configs.history(view.key()).stream()
@@ -98,6 +99,15 @@ public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
                                                                         <= last.changed()
                                                                                 .atMillis())
                                         .findFirst());
+    }
+
+    private boolean hasHistory(ConfigKey key, GrayRelease gray) {
+        return configs.history(key).stream()
+                .anyMatch(
+                        row ->
+                                row.gray()
+                                        .map(GrayRelease.Rule::name)
+                                        .equals(Optional.of(gray.rule().name())));
     }
 
     private static Findings.Finding finding(

@@ -81,7 +81,7 @@ final class SetAsideFolderTest {
         Configuration any = views("dev").getFirst().formal().orElseThrow();
         GrayRelease gray =
                 new GrayRelease(
-                        new GrayRelease.AddressRule("30%"),
+                        new GrayRelease.AddressRule("10.0.0.7,30%"),
                         7,
                         ConfigContent.of("secret", "text", "key1"),
                         "",
@@ -93,7 +93,7 @@ final class SetAsideFolderTest {
 
         assertThat(folder.resolve("gray/index.txt"))
                 .content()
-                .contains("the percentage 30% (config gray --percent)", "encryptedDataKey key1");
+                .contains("--address 10.0.0.7 --percent 30", "encryptedDataKey key1");
     }
 
     @Test
