@@ -2,6 +2,8 @@ package dev.pharos.server.bootstrap;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.server.bootstrap.ports.AdvertisedEndpoints;
+import dev.pharos.server.bootstrap.ports.TlsPorts;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;

@@ -4,9 +4,13 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
 import dev.pharos.core.access.User;
-import dev.pharos.server.bootstrap.folder.DataFolder;
-import dev.pharos.server.bootstrap.folder.StopFile;
+import dev.pharos.server.bootstrap.process.HostNameCache;
+import dev.pharos.server.bootstrap.services.FirstAdmin;
+import dev.pharos.server.bootstrap.settings.Arguments;
+import dev.pharos.server.bootstrap.settings.SettingsLoader;
 import dev.pharos.server.files.Platform;
+import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.folder.StopFile;
 import dev.pharos.server.logging.LogText;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;

@@ -1,6 +1,8 @@
 package dev.pharos.server.bootstrap;
 
-import dev.pharos.server.cluster.SharedSetting;
+import dev.pharos.server.bootstrap.api.HttpApis;
+import dev.pharos.server.bootstrap.ports.TlsPorts;
+import dev.pharos.server.cluster.agreement.SharedSetting;
 import dev.pharos.server.settings.Agreement;
 import dev.pharos.server.settings.SettingKey;
 import dev.pharos.server.settings.SettingKeys;

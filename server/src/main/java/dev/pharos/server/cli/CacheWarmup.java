@@ -2,6 +2,7 @@ package dev.pharos.server.cli;
 
 import dev.pharos.server.api.grpc.WarmupConnection;
 import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.config.ConfigCli;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,24 @@ package dev.pharos.server.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.server.bootstrap.Banner;
+import dev.pharos.server.cli.admin.AuditCli;
+import dev.pharos.server.cli.admin.DatabaseCli;
+import dev.pharos.server.cli.admin.EncryptionCli;
+import dev.pharos.server.cli.admin.NamespaceCli;
+import dev.pharos.server.cli.admin.UserCli;
+import dev.pharos.server.cli.admin.WebhookCli;
+import dev.pharos.server.cli.backup.BackupCli;
+import dev.pharos.server.cli.backup.RestoreCli;
 import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.config.ConfigCli;
+import dev.pharos.server.cli.migrate.MigrateCli;
+import dev.pharos.server.cli.node.ClusterCli;
+import dev.pharos.server.cli.node.DoctorCli;
+import dev.pharos.server.cli.node.DrainCli;
+import dev.pharos.server.cli.node.SettingsCli;
+import dev.pharos.server.cli.node.StatusCli;
+import dev.pharos.server.cli.request.RequestCli;
+import dev.pharos.server.cli.service.ServiceCli;
 import dev.pharos.server.files.Platform;
 import dev.pharos.server.logging.LogText;
 import java.io.PrintWriter;
@@ -48,10 +65,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
         })
 public final class CliMain {
     /** Exit code for a negative answer, such as an absent configuration. */
-    static final int NEGATIVE = 1;
+    public static final int NEGATIVE = 1;
 
     /** Exit code for a failed command. */
-    static final int FAILED = 2;
+    public static final int FAILED = 2;
 
     /** Exit code when no node answers. */
     static final int NO_NODE = 3;

@@ -3,6 +3,8 @@ package dev.pharos.server.cli;
 import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
 
 import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.config.ConfigCli;
+import dev.pharos.server.cli.options.TargetNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.pharos.server.cli;
 
-import dev.pharos.server.bootstrap.folder.DataFolder;
-import dev.pharos.server.bootstrap.folder.StopFile;
+import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.folder.StopFile;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.pharos.server.diagnosis;
 
-import dev.pharos.server.spi.FindingKind;
-import dev.pharos.server.spi.Findings;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.Prober;
+import dev.pharos.server.spi.naming.Prober;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;

@@ -18,8 +18,8 @@ import com.unboundid.ldap.sdk.experimental.DraftBeheraLDAPPasswordPolicy10Reques
 import com.unboundid.ldap.sdk.experimental.DraftBeheraLDAPPasswordPolicy10ResponseControl;
 import dev.pharos.server.ldap.LdapSettings.Group;
 import dev.pharos.server.spi.Directory;
-import dev.pharos.server.spi.FindingKind;
-import dev.pharos.server.spi.Findings;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

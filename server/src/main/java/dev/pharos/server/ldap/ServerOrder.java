@@ -1,8 +1,8 @@
 package dev.pharos.server.ldap;
 
 import com.unboundid.ldap.sdk.LDAPURL;
-import dev.pharos.server.spi.FindingKind;
-import dev.pharos.server.spi.Findings;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.pharos.server.push;
 
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.server.spi.ClientDirectory.Listener;
-import dev.pharos.server.spi.ClientDirectory.Listener.Origin;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.Subscriber;
+import dev.pharos.server.spi.client.ClientDirectory.Listener;
+import dev.pharos.server.spi.client.ClientDirectory.Listener.Origin;
+import dev.pharos.server.spi.client.Subscriber;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -2,10 +2,10 @@ package dev.pharos.server.push;
 
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.server.spi.ClientDirectory;
 import dev.pharos.server.spi.NodeAddress;
-import dev.pharos.server.spi.PushChannel;
-import dev.pharos.server.spi.Subscriber;
+import dev.pharos.server.spi.client.ClientDirectory;
+import dev.pharos.server.spi.client.PushChannel;
+import dev.pharos.server.spi.client.Subscriber;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

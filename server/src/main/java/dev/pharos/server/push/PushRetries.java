@@ -1,10 +1,10 @@
 package dev.pharos.server.push;
 
 import dev.pharos.server.metrics.Histogram;
-import dev.pharos.server.spi.ChangeEvent;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.PushChannel;
-import dev.pharos.server.spi.Subscriber;
+import dev.pharos.server.spi.client.ChangeEvent;
+import dev.pharos.server.spi.client.PushChannel;
+import dev.pharos.server.spi.client.Subscriber;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;

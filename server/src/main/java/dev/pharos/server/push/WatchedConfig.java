@@ -1,8 +1,8 @@
 package dev.pharos.server.push;
 
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.server.spi.ChangeEvent;
-import dev.pharos.server.spi.PushChannel;
+import dev.pharos.server.spi.client.ChangeEvent;
+import dev.pharos.server.spi.client.PushChannel;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package dev.pharos.server.push;
 
 import dev.pharos.core.naming.ServiceView;
-import dev.pharos.server.spi.ChangeEvent;
-import dev.pharos.server.spi.EncodedValue;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.PushChannel;
-import dev.pharos.server.spi.PushChannel.Subscription;
+import dev.pharos.server.spi.client.ChangeEvent;
+import dev.pharos.server.spi.client.EncodedValue;
+import dev.pharos.server.spi.client.PushChannel;
+import dev.pharos.server.spi.client.PushChannel.Subscription;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

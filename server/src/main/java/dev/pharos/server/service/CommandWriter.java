@@ -4,7 +4,7 @@ import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Declaration;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.server.spi.Caller;
-import dev.pharos.server.spi.CommandLog;
+import dev.pharos.server.spi.log.CommandLog;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 

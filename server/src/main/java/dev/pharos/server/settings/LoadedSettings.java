@@ -1,7 +1,7 @@
 package dev.pharos.server.settings;
 
-import dev.pharos.server.spi.FindingKind;
-import dev.pharos.server.spi.Findings.Finding;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.text.LookalikeCharacters;
 import java.util.ArrayList;
 import java.util.Collection;

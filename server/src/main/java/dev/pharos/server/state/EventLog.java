@@ -2,10 +2,10 @@ package dev.pharos.server.state;
 
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.server.spi.AddressFilter;
-import dev.pharos.server.spi.EventReason;
-import dev.pharos.server.spi.InstanceEvent;
-import dev.pharos.server.spi.InstanceRecords.Removal;
+import dev.pharos.server.spi.naming.AddressFilter;
+import dev.pharos.server.spi.naming.EventReason;
+import dev.pharos.server.spi.naming.InstanceEvent;
+import dev.pharos.server.spi.naming.InstanceRecords.Removal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

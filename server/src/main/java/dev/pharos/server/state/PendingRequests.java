@@ -7,7 +7,7 @@ import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.server.spi.Caller;
-import dev.pharos.server.spi.EventReason;
+import dev.pharos.server.spi.naming.EventReason;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.pharos.server.state;
 
-import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.client.EncodedValue;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;

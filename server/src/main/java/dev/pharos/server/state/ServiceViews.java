@@ -2,8 +2,8 @@ package dev.pharos.server.state;
 
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.ServiceView;
-import dev.pharos.server.spi.EncodedValue;
-import dev.pharos.server.spi.ServiceList;
+import dev.pharos.server.spi.client.EncodedValue;
+import dev.pharos.server.spi.client.ServiceList;
 import java.util.AbstractCollection;
 import java.util.Collection;
 import java.util.Iterator;

@@ -3,7 +3,7 @@ package dev.pharos.server.state;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Invariant;
-import dev.pharos.server.spi.CommitHandler;
+import dev.pharos.server.spi.log.CommitHandler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package dev.pharos.server.tls;
 
-import dev.pharos.server.spi.FindingKind;
-import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.pharos.server.tls;
 
-import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.finding.Findings;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;

@@ -3,6 +3,7 @@ package dev.pharos.server.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.server.bootstrap.ports.AdvertisedEndpoints;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.Readiness;
 import java.nio.file.Path;

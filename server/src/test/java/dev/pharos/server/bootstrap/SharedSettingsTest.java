@@ -2,7 +2,7 @@ package dev.pharos.server.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.server.cluster.SharedSetting;
+import dev.pharos.server.cluster.agreement.SharedSetting;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.pharos.server.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.server.spi.FindingKind;
-import dev.pharos.server.spi.Findings.Finding;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings.Finding;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

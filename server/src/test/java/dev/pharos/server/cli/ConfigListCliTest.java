@@ -3,6 +3,7 @@ package dev.pharos.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.server.cli.config.CliNode;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

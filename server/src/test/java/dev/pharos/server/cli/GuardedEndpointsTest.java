@@ -3,6 +3,7 @@ package dev.pharos.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.api.grpc.RpcProbe;
+import dev.pharos.server.cli.config.CliNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

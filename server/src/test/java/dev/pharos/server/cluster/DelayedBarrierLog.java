@@ -2,7 +2,7 @@ package dev.pharos.server.cluster;
 
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
-import dev.pharos.server.spi.CommandLog;
+import dev.pharos.server.spi.log.CommandLog;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 

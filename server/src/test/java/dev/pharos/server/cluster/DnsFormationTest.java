@@ -2,6 +2,7 @@ package dev.pharos.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.server.cluster.membership.DnsFormationSimulation;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.InstanceCluster;
-import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.spi.AllowedNetworks;
-import dev.pharos.server.spi.Prober;
+import dev.pharos.server.spi.naming.Prober;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

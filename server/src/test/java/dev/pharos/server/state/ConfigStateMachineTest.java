@@ -12,11 +12,11 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
-import dev.pharos.server.bootstrap.ComponentSettings;
+import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.ManualRuntime;
 import dev.pharos.server.push.PushDispatcher;
-import dev.pharos.server.spi.ConfigHistoryStore;
+import dev.pharos.server.spi.store.ConfigHistoryStore;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

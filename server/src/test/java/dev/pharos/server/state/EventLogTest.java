@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.server.spi.EventReason;
-import dev.pharos.server.spi.InstanceEvent;
+import dev.pharos.server.spi.naming.EventReason;
+import dev.pharos.server.spi.naming.InstanceEvent;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 

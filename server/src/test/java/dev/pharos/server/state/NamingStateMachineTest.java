@@ -21,7 +21,7 @@ import dev.pharos.core.replication.EphemeralSnapshot;
 import dev.pharos.core.replication.NodeIncarnation;
 import dev.pharos.core.replication.ReplicatedNamingState;
 import dev.pharos.core.replication.VersionVector;
-import dev.pharos.server.bootstrap.ComponentSettings;
+import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.ManualRuntime;
 import dev.pharos.server.push.PushDispatcher;

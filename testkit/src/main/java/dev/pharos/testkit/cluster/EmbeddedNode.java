@@ -1,17 +1,17 @@
 package dev.pharos.testkit.cluster;
 
-import dev.pharos.server.bootstrap.ComponentSettings;
-import dev.pharos.server.bootstrap.NodeAssembly;
-import dev.pharos.server.bootstrap.NodeComponents;
-import dev.pharos.server.bootstrap.SystemRuntime;
-import dev.pharos.server.bootstrap.folder.DataFolder;
+import dev.pharos.server.bootstrap.node.NodeAssembly;
+import dev.pharos.server.bootstrap.node.NodeComponents;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
+import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.cluster.raft.RaftSettings;
+import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingSource;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.storage.mysql.ConflictPolicy;
+import dev.pharos.server.storage.ConflictPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
 package dev.pharos.testkit.simulation;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.spi.PeerLink;
+import dev.pharos.server.spi.cluster.PeerLink;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

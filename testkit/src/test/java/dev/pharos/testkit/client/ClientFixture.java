@@ -1,6 +1,6 @@
 package dev.pharos.testkit.client;
 
-import dev.pharos.server.bootstrap.folder.DataFolder;
+import dev.pharos.server.folder.DataFolder;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeProcess;
 import java.nio.file.Path;

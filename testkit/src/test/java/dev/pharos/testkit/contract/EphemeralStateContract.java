@@ -11,7 +11,7 @@ import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.core.replication.EphemeralSnapshot;
-import dev.pharos.server.spi.EphemeralState;
+import dev.pharos.server.spi.naming.EphemeralState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -3,9 +3,9 @@ package dev.pharos.testkit.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.diagnosis.FindingRegistry;
-import dev.pharos.server.spi.FindingKind;
-import dev.pharos.server.spi.Findings;
-import dev.pharos.server.spi.Findings.Finding;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.spi.finding.Findings.Finding;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

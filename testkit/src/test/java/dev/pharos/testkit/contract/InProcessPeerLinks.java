@@ -1,7 +1,7 @@
 package dev.pharos.testkit.contract;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.cluster.transport.PeerSettings;

@@ -5,7 +5,7 @@ import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.naming.NamingOutcome;
-import dev.pharos.server.spi.CommitHandler;
+import dev.pharos.server.spi.log.CommitHandler;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package dev.pharos.testkit.contract;
 
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.NamingStateMachine;

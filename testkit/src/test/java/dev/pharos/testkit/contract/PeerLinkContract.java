@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.spi.PeerLink;
-import dev.pharos.server.spi.PeerLink.Topic;
-import dev.pharos.server.spi.PeerLink.UnreachableException;
+import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerLink.Topic;
+import dev.pharos.server.spi.cluster.PeerLink.UnreachableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,10 +1,10 @@
 package dev.pharos.testkit.contract;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.cluster.transport.PeerTarget;
-import dev.pharos.server.spi.PeerLink;
+import dev.pharos.server.spi.cluster.PeerLink;
 import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.simulation.SimulatedNetwork;
 import dev.pharos.testkit.simulation.VirtualTime;

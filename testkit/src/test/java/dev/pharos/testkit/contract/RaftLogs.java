@@ -1,14 +1,14 @@
 package dev.pharos.testkit.contract;
 
 import dev.pharos.server.cluster.raft.RaftLog;
-import dev.pharos.server.cluster.raft.RaftMemberSettings;
 import dev.pharos.server.cluster.raft.RaftSettings;
-import dev.pharos.server.cluster.raft.SegmentLogStorage;
-import dev.pharos.server.cluster.raft.SnapshotSource;
+import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
+import dev.pharos.server.cluster.raft.snapshot.SnapshotSource;
 import dev.pharos.server.cluster.raft.storage.SegmentLogSettings;
+import dev.pharos.server.cluster.raft.storage.SegmentLogStorage;
 import dev.pharos.server.metrics.LogMeter;
-import dev.pharos.server.spi.CommitHandler;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.log.CommitHandler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.pharos.testkit.contract;
 
-import dev.pharos.server.spi.ChangeEvent;
-import dev.pharos.server.spi.PushChannel;
-import dev.pharos.server.spi.Subscriber;
+import dev.pharos.server.spi.client.ChangeEvent;
+import dev.pharos.server.spi.client.PushChannel;
+import dev.pharos.server.spi.client.Subscriber;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

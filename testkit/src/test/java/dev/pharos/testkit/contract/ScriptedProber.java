@@ -3,7 +3,7 @@ package dev.pharos.testkit.contract;
 import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.Prober;
+import dev.pharos.server.spi.naming.Prober;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -13,7 +13,7 @@ import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.core.naming.ServiceView;
-import dev.pharos.server.bootstrap.ComponentSettings;
+import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.spi.NodeRuntime;

@@ -1,7 +1,7 @@
 package dev.pharos.testkit.contract;
 
-import dev.pharos.server.spi.ChangeEvent;
-import dev.pharos.server.spi.PushChannel;
+import dev.pharos.server.spi.client.ChangeEvent;
+import dev.pharos.server.spi.client.PushChannel;
 import java.io.IOException;
 import java.util.List;
 

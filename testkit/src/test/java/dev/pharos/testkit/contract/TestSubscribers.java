@@ -3,8 +3,8 @@ package dev.pharos.testkit.contract;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.server.spi.Caller;
-import dev.pharos.server.spi.ChangeEvent;
-import dev.pharos.server.spi.PushChannel;
+import dev.pharos.server.spi.client.ChangeEvent;
+import dev.pharos.server.spi.client.PushChannel;
 import dev.pharos.testkit.client.GrpcTestClient;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,16 +1,16 @@
 package dev.pharos.testkit.contract;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.bootstrap.SystemRuntime;
-import dev.pharos.server.cluster.ClusterMembership;
-import dev.pharos.server.cluster.ClusterStateFile;
-import dev.pharos.server.cluster.SeedListWatcher;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
+import dev.pharos.server.cluster.membership.ClusterMembership;
+import dev.pharos.server.cluster.membership.ClusterStateFile;
 import dev.pharos.server.cluster.raft.RaftLog;
+import dev.pharos.server.cluster.seed.SeedListWatcher;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.cluster.transport.PeerSettings;
-import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.testkit.machine.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,7 +3,7 @@ package dev.pharos.testkit.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.testkit.client.NpmClient;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
 import dev.pharos.testkit.repository.Repository;

@@ -1,11 +1,11 @@
 package dev.pharos.testkit.model;
 
-import dev.pharos.server.bootstrap.folder.DataFolder;
-import dev.pharos.server.cli.BackupRestorer;
+import dev.pharos.server.backup.BackupRestorer;
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.storage.mysql.RestorePolicy;
+import dev.pharos.server.storage.RestorePolicy;
 import dev.pharos.testkit.cluster.EmbeddedNode;
 import java.io.IOException;
 import java.nio.file.Path;

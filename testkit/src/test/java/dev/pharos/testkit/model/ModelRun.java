@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.service.encryption.KeyFile;
 import dev.pharos.server.settings.SettingException;
-import dev.pharos.server.storage.mysql.RestorePolicy;
+import dev.pharos.server.storage.RestorePolicy;
 import dev.pharos.testkit.machine.Folders;
 import java.io.IOException;
 import java.nio.file.Files;

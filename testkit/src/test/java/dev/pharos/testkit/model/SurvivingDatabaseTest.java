@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.server.storage.mysql.RestorePolicy;
+import dev.pharos.server.storage.RestorePolicy;
 import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.mysql.MariaDb;
 import java.nio.charset.StandardCharsets;

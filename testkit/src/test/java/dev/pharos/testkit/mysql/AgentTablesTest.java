@@ -2,7 +2,7 @@ package dev.pharos.testkit.mysql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.server.bootstrap.folder.DataFolder;
+import dev.pharos.server.folder.DataFolder;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeProcess;
 import java.nio.file.Path;

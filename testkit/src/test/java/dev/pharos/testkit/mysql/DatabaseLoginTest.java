@@ -3,8 +3,8 @@ package dev.pharos.testkit.mysql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pharos.server.storage.mysql.DatabaseInspector;
-import dev.pharos.server.storage.mysql.MysqlSettings;
+import dev.pharos.server.storage.MysqlSettings;
+import dev.pharos.server.storage.tables.DatabaseInspector;
 import dev.pharos.testkit.cluster.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.config.ConfigOutcome;
-import dev.pharos.server.spi.Findings.Finding;
-import dev.pharos.server.storage.mysql.MysqlHistoryStore;
-import dev.pharos.server.storage.mysql.MysqlSettings;
+import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.storage.MysqlSettings;
+import dev.pharos.server.storage.tables.MysqlHistoryStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

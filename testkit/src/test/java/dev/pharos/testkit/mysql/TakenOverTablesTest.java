@@ -15,7 +15,7 @@ import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
-import dev.pharos.server.storage.mysql.MysqlSettings;
+import dev.pharos.server.storage.MysqlSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

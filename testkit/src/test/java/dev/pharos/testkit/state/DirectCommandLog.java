@@ -2,8 +2,8 @@ package dev.pharos.testkit.state;
 
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
-import dev.pharos.server.spi.CommandLog;
-import dev.pharos.server.spi.CommitHandler;
+import dev.pharos.server.spi.log.CommandLog;
+import dev.pharos.server.spi.log.CommitHandler;
 import java.util.concurrent.CompletionStage;
 
 /** Log that commits each command at once on the caller's thread, and stores none. */

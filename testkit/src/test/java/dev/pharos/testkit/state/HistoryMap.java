@@ -2,7 +2,7 @@ package dev.pharos.testkit.state;
 
 import dev.pharos.core.config.ConfigState.HistoryChange;
 import dev.pharos.core.config.HistoryRow;
-import dev.pharos.server.spi.ConfigHistoryStore;
+import dev.pharos.server.spi.store.ConfigHistoryStore;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

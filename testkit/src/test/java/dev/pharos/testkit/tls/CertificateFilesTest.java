@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.diagnosis.FindingRegistry;
-import dev.pharos.server.spi.Findings;
+import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.tls.CertificateFiles;
 import dev.pharos.server.tls.NamedFile;
 import dev.pharos.server.tls.TlsPort;

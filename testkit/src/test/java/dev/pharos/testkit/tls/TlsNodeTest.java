@@ -3,10 +3,10 @@ package dev.pharos.testkit.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pharos.server.bootstrap.ComponentSettings;
-import dev.pharos.server.bootstrap.NodeAssembly;
-import dev.pharos.server.bootstrap.NodeComponents;
-import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.bootstrap.node.NodeAssembly;
+import dev.pharos.server.bootstrap.node.NodeComponents;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
+import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;

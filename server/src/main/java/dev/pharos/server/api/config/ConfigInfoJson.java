@@ -5,8 +5,8 @@ import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.server.api.json.ConfigJson;
 import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.json.config.ConfigJson;
 import org.jspecify.annotations.Nullable;
 
 /** JSON of configurations in API v3. Source: golden 52-admin-config-v3. */

@@ -17,7 +17,7 @@ import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
-import dev.pharos.server.api.json.ConfigJson;
+import dev.pharos.server.api.json.config.ConfigJson;
 import dev.pharos.server.api.response.ConfigResponses;
 import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.response.ResultCode;

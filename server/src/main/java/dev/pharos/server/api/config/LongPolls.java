@@ -20,7 +20,7 @@ import dev.pharos.server.service.config.ConfigService.ListenedConfig;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Readiness;
-import dev.pharos.server.spi.Subscriber;
+import dev.pharos.server.spi.client.Subscriber;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -15,7 +15,7 @@ import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.api.json.NamespaceJson;
+import dev.pharos.server.api.json.config.NamespaceJson;
 import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.response.ResultsV1;
 import dev.pharos.server.service.config.NamespaceService;

@@ -2,13 +2,13 @@ package dev.pharos.server.api.console;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.spi.ClientDirectory.NodeLoad;
-import dev.pharos.server.spi.ClientDirectory.NodeResources;
-import dev.pharos.server.spi.ClusterView.Cluster;
-import dev.pharos.server.spi.ClusterView.Node;
-import dev.pharos.server.spi.ClusterView.RaftStatus;
 import dev.pharos.server.spi.NodeAddress;
-import dev.pharos.server.spi.PeerLiveness;
+import dev.pharos.server.spi.client.ClientDirectory.NodeLoad;
+import dev.pharos.server.spi.client.ClientDirectory.NodeResources;
+import dev.pharos.server.spi.cluster.ClusterView.Cluster;
+import dev.pharos.server.spi.cluster.ClusterView.Node;
+import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
+import dev.pharos.server.spi.cluster.PeerLiveness;
 import java.util.List;
 import java.util.Optional;
 

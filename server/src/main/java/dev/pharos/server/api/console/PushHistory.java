@@ -1,7 +1,7 @@
 package dev.pharos.server.api.console;
 
-import dev.pharos.server.spi.ClientDirectory.PushSample;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.client.ClientDirectory.PushSample;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

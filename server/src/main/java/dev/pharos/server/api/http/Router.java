@@ -1,6 +1,6 @@
 package dev.pharos.server.api.http;
 
-import dev.pharos.server.spi.NamedRefusals;
+import dev.pharos.server.spi.log.NamedRefusals;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -42,7 +42,7 @@ public final class Json {
             FACTORY.rebuild().enable(JsonReadFeature.ALLOW_SINGLE_QUOTES).build();
 
     /** A number as it was written, so that no digit is lost and no exponent is ever expanded. */
-    record NumberLiteral(String text) {
+    public record NumberLiteral(String text) {
         @Override
         public String toString() {
             return text;
@@ -90,7 +90,7 @@ public final class Json {
     }
 
     /** Parses and reads a stored object; empty if the text is none, or a member is unfit. */
-    static <T> Optional<T> read(String text, Function<JsonObject, T> reader) {
+    public static <T> Optional<T> read(String text, Function<JsonObject, T> reader) {
         try {
             return Optional.of(reader.apply(parse(text)));
         } catch (InvalidJsonException _) {

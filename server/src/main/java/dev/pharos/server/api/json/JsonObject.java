@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class JsonObject {
     private final Map<String, @Nullable Object> members;
 
-    JsonObject(Map<String, @Nullable Object> members) {
+    public JsonObject(Map<String, @Nullable Object> members) {
         this.members = members;
     }
 
@@ -167,13 +167,13 @@ public final class JsonObject {
     }
 
     /** Returns a copy in which a member has this value. */
-    JsonObject with(String name, Object value) {
+    public JsonObject with(String name, Object value) {
         Map<String, @Nullable Object> copy = new LinkedHashMap<>(members);
         copy.put(name, value);
         return new JsonObject(copy);
     }
 
-    Map<String, @Nullable Object> members() {
+    public Map<String, @Nullable Object> members() {
         return members;
     }
 

@@ -1,10 +1,10 @@
 package dev.pharos.server.api.json;
 
-import dev.pharos.server.spi.ClusterView;
-import dev.pharos.server.spi.ClusterView.Cluster;
-import dev.pharos.server.spi.ClusterView.Node;
 import dev.pharos.server.spi.NodeAddress;
-import dev.pharos.server.spi.PeerLiveness;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.ClusterView.Cluster;
+import dev.pharos.server.spi.cluster.ClusterView.Node;
+import dev.pharos.server.spi.cluster.PeerLiveness;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

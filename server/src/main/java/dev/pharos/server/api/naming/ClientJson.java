@@ -4,7 +4,7 @@ import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.spi.Subscriber;
+import dev.pharos.server.spi.client.Subscriber;
 import java.util.Optional;
 
 /**

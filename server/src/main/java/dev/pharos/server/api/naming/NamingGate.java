@@ -4,7 +4,7 @@ import dev.pharos.core.naming.NamingSettings;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.Route;
-import dev.pharos.server.api.json.NamingSettingsJson;
+import dev.pharos.server.api.json.naming.NamingSettingsJson;
 import dev.pharos.server.service.naming.NamingSettingsService;
 import java.util.Map;
 import java.util.Optional;

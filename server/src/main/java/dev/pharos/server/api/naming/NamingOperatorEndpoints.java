@@ -21,7 +21,7 @@ import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.api.json.NamingSettingsJson;
+import dev.pharos.server.api.json.naming.NamingSettingsJson;
 import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.udp.PushStatistics;
 import dev.pharos.server.service.naming.InstanceService;

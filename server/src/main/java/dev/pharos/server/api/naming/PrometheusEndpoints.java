@@ -16,7 +16,7 @@ import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.service.naming.ServiceCatalogService;
-import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.client.EncodedValue;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

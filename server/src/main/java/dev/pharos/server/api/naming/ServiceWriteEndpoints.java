@@ -14,7 +14,7 @@ import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
-import dev.pharos.server.api.json.NamingJson;
+import dev.pharos.server.api.json.naming.NamingJson;
 import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.pharos.server.api.node;
 
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.spi.ClusterView;
-import dev.pharos.server.spi.ClusterView.RaftStatus;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import java.util.List;
 
 /**

@@ -15,8 +15,8 @@ import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.api.response.ResultsV1;
-import dev.pharos.server.spi.ClientDirectory.NodeLoad;
 import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.client.ClientDirectory.NodeLoad;
 import java.util.List;
 import java.util.Optional;
 

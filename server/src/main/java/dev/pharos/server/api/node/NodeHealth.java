@@ -3,7 +3,7 @@ package dev.pharos.server.api.node;
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.FindingJson;
-import dev.pharos.server.spi.Findings.Finding;
+import dev.pharos.server.spi.finding.Findings.Finding;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package dev.pharos.server.api.response;
 
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.spi.Findings.Finding;
+import dev.pharos.server.spi.finding.Findings.Finding;
 import java.time.temporal.ChronoUnit;
 
 /** JSON form of a finding, the same in the health document, the console and the command line. */

@@ -14,9 +14,9 @@ import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.config.DeliveryService;
 import dev.pharos.server.service.review.RequestService;
-import dev.pharos.server.spi.ClientDirectory.Listener;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.spi.client.ClientDirectory.Listener;
 import java.util.Comparator;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package dev.pharos.server.api.rpc;
 
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.server.api.json.ServiceJson;
+import dev.pharos.server.api.json.naming.ServiceJson;
 import dev.pharos.server.service.naming.InstanceService;
-import dev.pharos.server.spi.ServiceList;
+import dev.pharos.server.spi.client.ServiceList;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;

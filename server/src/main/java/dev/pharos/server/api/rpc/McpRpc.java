@@ -3,7 +3,7 @@ package dev.pharos.server.api.rpc;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.api.grpc.Payload;
-import dev.pharos.server.api.json.McpJson;
+import dev.pharos.server.api.json.ai.McpJson;
 import dev.pharos.server.api.rpc.RpcCall.Answerer;
 import dev.pharos.server.service.mcp.McpService;
 import java.util.Map;

@@ -13,7 +13,7 @@ import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.service.naming.SubscriptionService;
 import dev.pharos.server.spi.Caller;
-import dev.pharos.server.spi.ServiceList;
+import dev.pharos.server.spi.client.ServiceList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;

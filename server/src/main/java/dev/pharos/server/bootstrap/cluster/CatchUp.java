@@ -2,9 +2,9 @@ package dev.pharos.server.bootstrap.cluster;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.cluster.raft.RaftLog;
-import dev.pharos.server.spi.CatchUpStatus;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.spi.log.CatchUpStatus;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

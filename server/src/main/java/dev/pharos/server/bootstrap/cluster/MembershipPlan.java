@@ -1,6 +1,6 @@
 package dev.pharos.server.bootstrap.cluster;
 
-import dev.pharos.server.cluster.SeedListWatcher;
+import dev.pharos.server.cluster.seed.SeedListWatcher;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;

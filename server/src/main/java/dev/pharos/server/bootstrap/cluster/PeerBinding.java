@@ -1,8 +1,8 @@
 package dev.pharos.server.bootstrap.cluster;
 
 import dev.pharos.server.spi.NodeAddress;
-import dev.pharos.server.spi.SeedNode;
-import dev.pharos.server.spi.SeedNodes;
+import dev.pharos.server.spi.cluster.SeedNode;
+import dev.pharos.server.spi.cluster.SeedNodes;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;

@@ -5,7 +5,7 @@ import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.codec.ProposalId;
-import dev.pharos.server.storage.mysql.CommandCodec;
+import dev.pharos.server.storage.CommandCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

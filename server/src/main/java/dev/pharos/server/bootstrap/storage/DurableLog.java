@@ -1,14 +1,14 @@
 package dev.pharos.server.bootstrap.storage;
 
 import dev.pharos.core.model.Fault;
-import dev.pharos.server.spi.BackupSource;
-import dev.pharos.server.spi.ClusterView.RaftStatus;
-import dev.pharos.server.spi.CommandLog;
-import dev.pharos.server.spi.ContentStore;
-import dev.pharos.server.spi.DatabaseControl;
-import dev.pharos.server.spi.MemberHealth;
-import dev.pharos.server.spi.NacosAccounts;
-import dev.pharos.server.spi.RaftControl;
+import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
+import dev.pharos.server.spi.cluster.MemberHealth;
+import dev.pharos.server.spi.cluster.RaftControl;
+import dev.pharos.server.spi.log.BackupSource;
+import dev.pharos.server.spi.log.CommandLog;
+import dev.pharos.server.spi.store.ContentStore;
+import dev.pharos.server.spi.store.DatabaseControl;
+import dev.pharos.server.spi.store.NacosAccounts;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -2,8 +2,8 @@ package dev.pharos.server.bootstrap.storage;
 
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.metrics.LogMeter;
-import dev.pharos.server.spi.ConfigHistoryStore;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.store.ConfigHistoryStore;
 import dev.pharos.server.state.StateMachines;
 import java.io.IOException;
 

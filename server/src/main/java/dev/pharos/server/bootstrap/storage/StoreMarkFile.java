@@ -2,13 +2,14 @@ package dev.pharos.server.bootstrap.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.pharos.server.bootstrap.folder.DataFolder;
-import dev.pharos.server.cluster.StoreAgreement;
-import dev.pharos.server.cluster.StoreMark;
-import dev.pharos.server.cluster.StoreMark.Standing;
+import dev.pharos.server.backup.PendingRestore;
+import dev.pharos.server.cluster.agreement.StoreAgreement;
+import dev.pharos.server.cluster.report.StoreMark;
+import dev.pharos.server.cluster.report.StoreMark.Standing;
 import dev.pharos.server.files.AtomicFile;
+import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.settings.LoadedSettings;
-import dev.pharos.server.storage.mysql.MysqlSettings;
+import dev.pharos.server.storage.MysqlSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

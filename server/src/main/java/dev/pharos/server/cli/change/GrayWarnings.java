@@ -4,6 +4,8 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,8 @@ package dev.pharos.server.cli.change;
 
 import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.output.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -4,7 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
-import dev.pharos.server.cli.change.Words;
+import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.config.ConfigTypes;
 import dev.pharos.server.text.TextEncoding;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.server.cli.migrate.Progress;
+import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.files.Platform;
 import dev.pharos.server.text.TextEncoding;
 import java.io.IOException;

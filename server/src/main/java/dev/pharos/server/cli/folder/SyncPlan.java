@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.server.cli.change.Edit;
-import dev.pharos.server.cli.change.Words;
-import dev.pharos.server.cli.migrate.Progress;
+import dev.pharos.server.cli.client.Edit;
+import dev.pharos.server.cli.output.Progress;
+import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.config.ConfigTypes;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.migrate;
 
+import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.spi.StageFailures;
 import java.io.IOException;
 import java.util.ArrayList;

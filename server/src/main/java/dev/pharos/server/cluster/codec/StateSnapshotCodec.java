@@ -16,7 +16,7 @@ import dev.pharos.core.naming.NamingSetting;
 import dev.pharos.core.naming.NamingSettings;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.server.cluster.codec.SubjectCodec.Parts;
-import dev.pharos.server.spi.Snapshottable.StateSnapshot;
+import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;

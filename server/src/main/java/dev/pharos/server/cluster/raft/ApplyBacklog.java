@@ -1,6 +1,6 @@
 package dev.pharos.server.cluster.raft;
 
-import dev.pharos.server.spi.CommitHandler;
+import dev.pharos.server.spi.log.CommitHandler;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.raft;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.server.cluster.raft.proposal.WriteAvailability;
 import dev.pharos.server.cluster.raft.storage.DiskSpaceListener;
 import dev.pharos.server.cluster.raft.storage.LogException;
 import dev.pharos.server.metrics.LogMeter;

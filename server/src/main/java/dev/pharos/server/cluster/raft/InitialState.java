@@ -2,9 +2,12 @@ package dev.pharos.server.cluster.raft;
 
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.option.RaftOptions;
-import dev.pharos.server.cluster.raft.storage.DurableSnapshotStorage;
-import dev.pharos.server.cluster.raft.storage.DurableSnapshotWriter;
+import dev.pharos.server.cluster.raft.member.RaftMember;
+import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
+import dev.pharos.server.cluster.raft.snapshot.DurableSnapshotStorage;
+import dev.pharos.server.cluster.raft.snapshot.DurableSnapshotWriter;
 import dev.pharos.server.cluster.raft.storage.FileDisk;
+import dev.pharos.server.cluster.raft.storage.VoteStorage;
 import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.metrics.Histogram;
 import java.io.IOException;

@@ -1,9 +1,13 @@
 package dev.pharos.server.cluster.raft;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.cluster.NoLeaderReason;
+import dev.pharos.server.cluster.membership.NoLeaderReason;
+import dev.pharos.server.cluster.raft.member.LeaderTracker;
+import dev.pharos.server.cluster.raft.member.RaftMember;
+import dev.pharos.server.cluster.raft.proposal.ProposalResult;
+import dev.pharos.server.cluster.raft.rpc.PeerRaftTransport;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.PeerLink;
+import dev.pharos.server.spi.cluster.PeerLink;
 import java.util.List;
 import java.util.Optional;
 

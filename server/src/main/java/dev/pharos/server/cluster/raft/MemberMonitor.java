@@ -1,10 +1,15 @@
 package dev.pharos.server.cluster.raft;
 
 import dev.pharos.core.model.Fault;
-import dev.pharos.server.cluster.NoLeaderReason;
+import dev.pharos.server.cluster.membership.NoLeaderReason;
+import dev.pharos.server.cluster.raft.member.LeaderTracker;
+import dev.pharos.server.cluster.raft.member.RaftMember;
+import dev.pharos.server.cluster.raft.proposal.WriteAvailability;
+import dev.pharos.server.cluster.raft.rpc.LibraryNode;
+import dev.pharos.server.cluster.raft.rpc.PeerRaftTransport;
 import dev.pharos.server.metrics.WriteTimer;
-import dev.pharos.server.spi.MemberHealth;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.cluster.MemberHealth;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -6,28 +6,44 @@ import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.cluster.ConsensusGroup;
-import dev.pharos.server.cluster.NoLeaderReason;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.codec.Subjects;
+import dev.pharos.server.cluster.membership.ConsensusGroup;
+import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.DiskSpaceGuard.WatchedFolder;
-import dev.pharos.server.cluster.raft.storage.BackupFile;
+import dev.pharos.server.cluster.raft.member.ElectionTimeout;
+import dev.pharos.server.cluster.raft.member.LeaderTerm;
+import dev.pharos.server.cluster.raft.member.LeaderTracker;
+import dev.pharos.server.cluster.raft.member.RaftMember;
+import dev.pharos.server.cluster.raft.proposal.Proposal;
+import dev.pharos.server.cluster.raft.proposal.ProposalBatch;
+import dev.pharos.server.cluster.raft.proposal.ProposalForwarder;
+import dev.pharos.server.cluster.raft.proposal.ProposalQueue;
+import dev.pharos.server.cluster.raft.proposal.ProposalResult;
+import dev.pharos.server.cluster.raft.proposal.ReadIndexBarrier;
+import dev.pharos.server.cluster.raft.proposal.WriteAvailability;
+import dev.pharos.server.cluster.raft.rpc.PeerRaftTransport;
+import dev.pharos.server.cluster.raft.rpc.RaftTransport;
+import dev.pharos.server.cluster.raft.snapshot.BackupFile;
+import dev.pharos.server.cluster.raft.snapshot.SnapshotSource;
+import dev.pharos.server.cluster.raft.storage.AppliedIndexFile;
 import dev.pharos.server.cluster.raft.storage.DiskSpaceListener;
 import dev.pharos.server.cluster.raft.storage.FileDisk;
 import dev.pharos.server.cluster.raft.storage.LogException;
+import dev.pharos.server.cluster.raft.storage.VoteStorage;
 import dev.pharos.server.metrics.Histogram;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.metrics.WriteTimer;
-import dev.pharos.server.spi.BackupSource;
-import dev.pharos.server.spi.ClusterView;
-import dev.pharos.server.spi.CommandLog;
-import dev.pharos.server.spi.CommitHandler;
-import dev.pharos.server.spi.MemberHealth;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.PeerLink;
-import dev.pharos.server.spi.RaftControl;
-import dev.pharos.server.spi.RaftRole;
 import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.MemberHealth;
+import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.RaftControl;
+import dev.pharos.server.spi.cluster.RaftRole;
+import dev.pharos.server.spi.log.BackupSource;
+import dev.pharos.server.spi.log.CommandLog;
+import dev.pharos.server.spi.log.CommitHandler;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -474,7 +490,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /** Proposes an entry that another node has forwarded; refuses it while this disk is full. */
-    void proposeForwarded(ByteBuffer entry, long term, Consumer<ProposalResult> done) {
+    public void proposeForwarded(ByteBuffer entry, long term, Consumer<ProposalResult> done) {
         diskGuard.checkSpace();
         Fault refusal = availability.refusal();
         if (refusal != null && availability.isFull()) {

@@ -1,6 +1,8 @@
 package dev.pharos.server.cluster.raft;
 
-import dev.pharos.server.spi.PeerLink;
+import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
+import dev.pharos.server.cluster.raft.proposal.ProposalQueue;
+import dev.pharos.server.spi.cluster.PeerLink;
 import java.time.Duration;
 
 /**

@@ -2,7 +2,7 @@ package dev.pharos.server.cluster.transport;
 
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.transport.PeerProblem.Kind;
-import dev.pharos.server.spi.PeerLink;
+import dev.pharos.server.spi.cluster.PeerLink;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;

@@ -3,7 +3,7 @@ package dev.pharos.server.cluster.transport;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.metrics.PeerMeter;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.PeerLink;
+import dev.pharos.server.spi.cluster.PeerLink;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;

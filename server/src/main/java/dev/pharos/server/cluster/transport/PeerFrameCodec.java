@@ -1,6 +1,6 @@
 package dev.pharos.server.cluster.transport;
 
-import dev.pharos.server.spi.PeerLink;
+import dev.pharos.server.spi.cluster.PeerLink;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageCodec;

@@ -1,7 +1,7 @@
 package dev.pharos.server.cluster.transport;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.spi.PeerLink;
+import dev.pharos.server.spi.cluster.PeerLink;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

@@ -1,6 +1,6 @@
 package dev.pharos.server.cluster.transport;
 
-import dev.pharos.server.spi.Phrase;
+import dev.pharos.server.spi.finding.Phrase;
 import java.util.Map;
 
 /**

@@ -2,7 +2,7 @@ package dev.pharos.server.cluster.transport;
 
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.PeerLink;
+import dev.pharos.server.spi.cluster.PeerLink;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.pharos.server.service.account;
 import dev.pharos.core.access.AccessCommand;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.server.auth.PasswordHasher;
-import dev.pharos.server.spi.NacosAccounts;
+import dev.pharos.server.spi.store.NacosAccounts;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -10,7 +10,7 @@ import dev.pharos.core.model.Resource;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.spi.Caller;
-import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.text.LineSearch;
 import dev.pharos.server.text.LineSearch.Lines;

@@ -6,7 +6,7 @@ import dev.pharos.core.config.Replacements.Replacement;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.server.spi.ContentStore;
+import dev.pharos.server.spi.store.ContentStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -6,7 +6,7 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.server.spi.Decryption;
+import dev.pharos.server.spi.store.Decryption;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;

@@ -10,8 +10,8 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.review.ReviewCommand;
 import dev.pharos.core.review.ReviewView;
 import dev.pharos.server.service.OutcomeStages;
-import dev.pharos.server.spi.CommandLog;
-import dev.pharos.server.spi.ContentStore;
+import dev.pharos.server.spi.log.CommandLog;
+import dev.pharos.server.spi.store.ContentStore;
 import dev.pharos.server.state.SubjectMachine;
 import java.util.function.BiConsumer;
 

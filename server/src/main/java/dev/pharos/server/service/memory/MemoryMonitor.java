@@ -2,9 +2,9 @@ package dev.pharos.server.service.memory;
 
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.push.PushSettings;
-import dev.pharos.server.spi.Findings;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.StateMemoryLimits;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.spi.log.StateMemoryLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -2,9 +2,9 @@ package dev.pharos.server.service.naming;
 
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.service.naming.ServiceHistoryService.Entry;
-import dev.pharos.server.spi.EventReason;
-import dev.pharos.server.spi.EventReason.Plain;
-import dev.pharos.server.spi.InstanceEvent;
+import dev.pharos.server.spi.naming.EventReason;
+import dev.pharos.server.spi.naming.EventReason.Plain;
+import dev.pharos.server.spi.naming.InstanceEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.server.spi.AllowedNetworks;
-import dev.pharos.server.spi.Prober;
+import dev.pharos.server.spi.naming.Prober;
 import dev.pharos.server.state.NamingStateMachine;
 import java.net.InetAddress;
 import java.time.Duration;

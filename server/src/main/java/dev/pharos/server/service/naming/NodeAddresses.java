@@ -1,9 +1,9 @@
 package dev.pharos.server.service.naming;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.spi.ClusterView;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.cluster.ClusterView;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

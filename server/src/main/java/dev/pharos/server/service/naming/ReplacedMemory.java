@@ -14,7 +14,7 @@ import dev.pharos.core.naming.PersistentCommand.Persist;
 import dev.pharos.core.naming.PersistentCommand.UpdateCluster;
 import dev.pharos.core.naming.PersistentCommand.UpdateService;
 import dev.pharos.core.naming.ServiceView;
-import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.state.NamingStateMachine;
 import java.util.HashSet;
 import java.util.List;

@@ -24,7 +24,7 @@ import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.service.DecisionLog;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.Caller;
-import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.state.NamingStateMachine;
 import java.util.Collection;
 import java.util.List;

@@ -18,7 +18,7 @@ import dev.pharos.server.service.config.ConfigEditor;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.ConfigTypes;
 import dev.pharos.server.spi.Caller;
-import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.client.EncodedValue;
 import java.util.List;
 import java.util.Optional;
 

@@ -10,7 +10,7 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.webhook.HistoryCursor;
 import dev.pharos.core.webhook.WebhookCommand;
 import dev.pharos.core.webhook.WebhookEvent;
-import dev.pharos.server.spi.EncodedValue;
+import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.pharos.server.storage.mysql;
 
+import dev.pharos.server.storage.MysqlSettings;
+import dev.pharos.server.storage.connection.ColumnZone;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -13,7 +15,7 @@ import java.util.Properties;
  * MySQL does. Connections within this machine are encrypted only if the server demands it, because
  * that triples the time of a short query.
  */
-final class DatabaseAddress {
+public final class DatabaseAddress {
     private static final String PLAIN = "disable";
     private static final String ENCRYPTED = "trust";
 
@@ -23,7 +25,7 @@ final class DatabaseAddress {
     /** Modes of encryption to try, that which has worked last first. */
     private volatile List<String> modes;
 
-    DatabaseAddress(MysqlSettings.Database database) {
+    public DatabaseAddress(MysqlSettings.Database database) {
         this.url = DatabaseUrl.of(database.url());
         properties.putAll(url.parameters());
         properties.setProperty("allowMultiQueries", "true");
@@ -37,7 +39,7 @@ final class DatabaseAddress {
         }
     }
 
-    Connection connect() throws SQLException {
+    public Connection connect() throws SQLException {
         List<String> now = modes;
         try {
             return connect(now.getFirst());
@@ -68,12 +70,12 @@ final class DatabaseAddress {
                 : SqlFailures.isEncryptionMissing(e);
     }
 
-    ColumnZone zone() {
+    public ColumnZone zone() {
         return new ColumnZone(url.zone());
     }
 
     /** Returns the address and the name of the database, for messages. */
-    String place() {
+    public String place() {
         return url.place();
     }
 }

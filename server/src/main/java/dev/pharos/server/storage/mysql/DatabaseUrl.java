@@ -27,7 +27,8 @@ import java.util.stream.Stream;
  * @param zone time zone in which a Nacos with this URL writes times; absent: that of the database
  * @param ignored names of parameters without a meaning here
  */
-record DatabaseUrl(String url, Properties parameters, Optional<ZoneId> zone, List<String> ignored) {
+public record DatabaseUrl(
+        String url, Properties parameters, Optional<ZoneId> zone, List<String> ignored) {
     /** Parameter for the encryption; absent if the URL leaves it to the client. */
     static final String SSL_MODE = "sslMode";
 
@@ -96,7 +97,7 @@ record DatabaseUrl(String url, Properties parameters, Optional<ZoneId> zone, Lis
                     "verify_identity", "verify-full");
 
     /** Translates a URL. Fails: {@code IllegalArgumentException} if it is for no MySQL. */
-    static DatabaseUrl of(String text) {
+    public static DatabaseUrl of(String text) {
         String given = text.strip();
         if (SEVERAL_SERVERS.matcher(given).lookingAt()) {
             throw new IllegalArgumentException(

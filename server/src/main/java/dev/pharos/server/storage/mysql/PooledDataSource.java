@@ -5,10 +5,10 @@ import java.sql.SQLException;
 import org.mariadb.jdbc.MariaDbDataSource;
 
 /** Source of the connections in a pool, opened in the same way as all others. */
-final class PooledDataSource extends MariaDbDataSource {
+public final class PooledDataSource extends MariaDbDataSource {
     private final DatabaseAddress address;
 
-    PooledDataSource(DatabaseAddress address) {
+    public PooledDataSource(DatabaseAddress address) {
         this.address = address;
     }
 

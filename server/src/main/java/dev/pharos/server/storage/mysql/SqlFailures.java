@@ -1,6 +1,6 @@
 package dev.pharos.server.storage.mysql;
 
-import dev.pharos.server.spi.FindingKind;
+import dev.pharos.server.spi.finding.FindingKind;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLTransientConnectionException;
@@ -8,7 +8,7 @@ import java.util.Set;
 import javax.net.ssl.SSLException;
 
 /** Kinds of errors, by the numbers that MySQL and MariaDB share. */
-final class SqlFailures {
+public final class SqlFailures {
     private static final int DEADLOCK = 1213;
     private static final int NO_SUCH_TABLE = 1146;
 
@@ -46,38 +46,38 @@ final class SqlFailures {
     private SqlFailures() {}
 
     /** Returns whether the whole transaction was rolled back, and may succeed if repeated. */
-    static boolean isConflict(SQLException e) {
+    public static boolean isConflict(SQLException e) {
         return Set.of(DEADLOCK, CHANGED, ROLLED_BACK_AT_COMMIT).contains(e.getErrorCode());
     }
 
     /** Returns whether the whole server takes no writes, as a replica does. */
-    static boolean isReadOnly(SQLException e) {
+    public static boolean isReadOnly(SQLException e) {
         return READ_ONLY.contains(e.getErrorCode());
     }
 
     /** Returns the error of a server that is read-only for all but administrators. */
-    static SQLException readOnly() {
+    public static SQLException readOnly() {
         return new SQLException(
                 "the server is running with --read-only (read_only = 1)", "HY000", OPTION_PREVENTS);
     }
 
     /** Returns the error of tables that are half made, as while a dump is loaded. */
-    static SQLException incomplete(String reason) {
+    public static SQLException incomplete(String reason) {
         return new SQLException(reason, "42S02", NO_SUCH_TABLE);
     }
 
     /** Returns whether tables are missing or half made. */
-    static boolean isIncomplete(SQLException e) {
+    public static boolean isIncomplete(SQLException e) {
         return OF_SCHEMA.contains(e.getErrorCode());
     }
 
     /** Returns whether the account lacks a right. */
-    static boolean isDenied(SQLException e) {
+    public static boolean isDenied(SQLException e) {
         return DENIED.contains(e.getErrorCode());
     }
 
     /** Returns the finding of a database that fails in this way. */
-    static FindingKind findingOf(Exception failure) {
+    public static FindingKind findingOf(Exception failure) {
         if (!(failure instanceof SQLException e)) {
             return FindingKind.DATABASE_UNUSABLE;
         }
@@ -93,7 +93,7 @@ final class SqlFailures {
     }
 
     /** Returns whether the connection is lost. */
-    static boolean isOfConnection(SQLException e) {
+    public static boolean isOfConnection(SQLException e) {
         // The driver throws the transient type for every SQLSTATE that it does not know.
         return e instanceof SQLNonTransientConnectionException
                 || (e instanceof SQLTransientConnectionException
@@ -118,7 +118,7 @@ final class SqlFailures {
     }
 
     /** Returns the error of a change that is too large to be sent. */
-    static SQLException tooLarge(String reason) {
+    public static SQLException tooLarge(String reason) {
         return new SQLException(reason, "22001");
     }
 
@@ -141,7 +141,7 @@ final class SqlFailures {
      * is too long, or has a character that the column cannot hold. An unknown error counts as
      * trouble of the database, so that callers try again and health shows it.
      */
-    static boolean isOfRow(SQLException e) {
+    public static boolean isOfRow(SQLException e) {
         return !isConflict(e)
                 && !isOfConnection(e)
                 && (ROW_STATES.contains(stateClass(e)) || OF_ROW.contains(e.getErrorCode()));
@@ -151,7 +151,7 @@ final class SqlFailures {
      * Returns the reason in the words of the database. For a lost connection, the driver has the
      * reason only in the innermost cause.
      */
-    static String message(SQLException e) {
+    public static String message(SQLException e) {
         String message = firstLine(e);
         Throwable cause = e;
         while (cause.getCause() != null) {

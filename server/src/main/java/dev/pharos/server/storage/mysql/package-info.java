@@ -1,4 +1,6 @@
-/** Configurations and namespaces in a MySQL database, with the tables of Nacos. */
+/**
+ * Everything that is specific to MySQL and MariaDB: URLs, connections, error codes and SQL syntax.
+ */
 @NullMarked
 package dev.pharos.server.storage.mysql;
 

@@ -2,8 +2,8 @@ package dev.pharos.server.api.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.server.spi.ClientDirectory.PushReport;
-import dev.pharos.server.spi.ClientDirectory.PushSample;
+import dev.pharos.server.spi.client.ClientDirectory.PushReport;
+import dev.pharos.server.spi.client.ClientDirectory.PushSample;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -11,8 +11,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.net.EventLoops;
-import dev.pharos.server.bootstrap.ReservedPorts;
-import dev.pharos.server.spi.CatchUpStatus;
+import dev.pharos.server.bootstrap.node.ReservedPorts;
+import dev.pharos.server.spi.log.CatchUpStatus;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.DatagramPacket;

@@ -3,7 +3,7 @@ package dev.pharos.server.api.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.server.bootstrap.ComponentSettings;
+import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

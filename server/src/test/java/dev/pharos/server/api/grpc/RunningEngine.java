@@ -1,6 +1,6 @@
 package dev.pharos.server.api.grpc;
 
-import dev.pharos.server.bootstrap.ComponentSettings;
+import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;

@@ -10,7 +10,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.http.HttpLimits.Sizes;
 import dev.pharos.server.api.http.HttpLimits.Timeouts;
-import dev.pharos.server.bootstrap.ComponentSettings;
+import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;

@@ -8,7 +8,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.http.Router.Section;
 import dev.pharos.server.api.net.EventLoops;
-import dev.pharos.server.bootstrap.ComponentSettings;
+import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -2,6 +2,9 @@ package dev.pharos.server.api.json;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.server.api.json.ai.AgentDocuments;
+import dev.pharos.server.api.json.ai.McpDocuments;
+import dev.pharos.server.api.json.naming.NameExpression;
 import dev.pharos.server.fuzz.Parser;
 import java.util.List;
 import java.util.function.BiConsumer;

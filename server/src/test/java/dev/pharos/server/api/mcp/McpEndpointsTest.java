@@ -3,10 +3,10 @@ package dev.pharos.server.api.mcp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.server.bootstrap.InMemoryStorage;
-import dev.pharos.server.bootstrap.LocalNode;
-import dev.pharos.server.bootstrap.NodeAssembly;
-import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.bootstrap.node.InMemoryStorage;
+import dev.pharos.server.bootstrap.node.LocalNode;
+import dev.pharos.server.bootstrap.node.NodeAssembly;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.net.URI;

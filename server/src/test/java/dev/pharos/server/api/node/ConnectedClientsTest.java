@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.api.node.ConnectedClients.Client;
 import dev.pharos.server.api.node.ConnectedClients.ClientInfo;
-import dev.pharos.server.spi.ClientDirectory.NodeLoad;
-import dev.pharos.server.spi.ClientDirectory.Relocation;
 import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.client.ClientDirectory.NodeLoad;
+import dev.pharos.server.spi.client.ClientDirectory.Relocation;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;

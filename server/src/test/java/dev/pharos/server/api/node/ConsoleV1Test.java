@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.api.json.Json;
-import dev.pharos.server.bootstrap.InMemoryStorage;
-import dev.pharos.server.bootstrap.LocalNode;
-import dev.pharos.server.bootstrap.NodeAssembly;
-import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.bootstrap.node.InMemoryStorage;
+import dev.pharos.server.bootstrap.node.LocalNode;
+import dev.pharos.server.bootstrap.node.NodeAssembly;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.settings.Settings;
 import java.io.IOException;
 import java.net.URI;

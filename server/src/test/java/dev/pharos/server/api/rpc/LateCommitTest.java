@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.grpc.RpcProbe;
-import dev.pharos.server.bootstrap.InMemoryStorage;
-import dev.pharos.server.bootstrap.NodeComponents;
+import dev.pharos.server.bootstrap.node.InMemoryStorage;
+import dev.pharos.server.bootstrap.node.NodeComponents;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
 import dev.pharos.server.cluster.DelayedBarrierLog;
 import dev.pharos.server.metrics.LogMeter;
-import dev.pharos.server.spi.ConfigHistoryStore;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.store.ConfigHistoryStore;
 import dev.pharos.server.state.StateMachines;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;

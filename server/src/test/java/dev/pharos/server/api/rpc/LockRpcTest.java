@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.grpc.RpcProbe;
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.bootstrap.InMemoryStorage;
+import dev.pharos.server.bootstrap.node.InMemoryStorage;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.time.Duration;

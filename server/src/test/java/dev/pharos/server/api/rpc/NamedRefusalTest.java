@@ -2,7 +2,7 @@ package dev.pharos.server.api.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.server.bootstrap.InMemoryStorage;
+import dev.pharos.server.bootstrap.node.InMemoryStorage;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.util.stream.IntStream;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.api.grpc.RpcProbe;
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.bootstrap.InMemoryStorage;
+import dev.pharos.server.bootstrap.node.InMemoryStorage;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import org.junit.jupiter.api.AfterEach;

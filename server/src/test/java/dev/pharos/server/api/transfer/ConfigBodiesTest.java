@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.bootstrap.InMemoryStorage;
-import dev.pharos.server.bootstrap.LocalNode;
-import dev.pharos.server.bootstrap.NodeAssembly;
-import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.bootstrap.node.InMemoryStorage;
+import dev.pharos.server.bootstrap.node.LocalNode;
+import dev.pharos.server.bootstrap.node.NodeAssembly;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.service.config.ConfigImportService.Entry;
 import dev.pharos.server.settings.Settings;
 import java.net.URI;

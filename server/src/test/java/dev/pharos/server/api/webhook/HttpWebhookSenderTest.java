@@ -8,7 +8,7 @@ import dev.pharos.core.webhook.Webhook;
 import dev.pharos.core.webhook.Webhook.Format;
 import dev.pharos.core.webhook.WebhookEvent;
 import dev.pharos.server.api.json.Json;
-import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.service.webhook.WebhookSender.Failure;
 import dev.pharos.server.service.webhook.WebhookUrl;
 import dev.pharos.server.settings.SettingKeys;

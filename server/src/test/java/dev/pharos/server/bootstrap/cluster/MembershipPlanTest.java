@@ -3,11 +3,11 @@ package dev.pharos.server.bootstrap.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pharos.server.cluster.SeedListWatcher;
+import dev.pharos.server.cluster.seed.SeedListWatcher;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.NodeAddress;
-import dev.pharos.server.spi.SeedNodes;
+import dev.pharos.server.spi.cluster.SeedNodes;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;

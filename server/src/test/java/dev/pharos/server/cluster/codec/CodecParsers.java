@@ -4,7 +4,7 @@ import dev.pharos.core.access.AccessState;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.server.fuzz.Parser;
-import dev.pharos.server.spi.Snapshottable.StateSnapshot;
+import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.pharos.core.naming.NamingSetting;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.core.naming.PersistentCommand.ChangeSetting;
-import dev.pharos.server.spi.Snapshottable.StateSnapshot;
+import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.pharos.server.cluster.raft;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.spi.PeerLink;
+import dev.pharos.server.spi.cluster.PeerLink;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,7 @@ public final class InProcessLinks implements AutoCloseable {
     }
 
     /** Loses all messages in this direction; neither side is notified. */
-    void cut(NodeId from, NodeId to) {
+    public void cut(NodeId from, NodeId to) {
         cut.add(new Way(from, to));
     }
 
@@ -64,13 +64,13 @@ public final class InProcessLinks implements AutoCloseable {
         }
     }
 
-    void heal() {
+    public void heal() {
         cut.clear();
         heldAnswers.clear();
     }
 
     /** Tells {@code node} that its connection to {@code other} is broken, or is there again. */
-    void notifyReached(NodeId node, NodeId other, boolean reached) {
+    public void notifyReached(NodeId node, NodeId other, boolean reached) {
         End end = Objects.requireNonNull(ends.get(node));
         end.follows.forEach(follow -> follow.changed(other, reached));
     }

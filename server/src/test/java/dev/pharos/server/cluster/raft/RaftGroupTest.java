@@ -10,7 +10,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.cluster.raft.storage.SimDisk;
-import dev.pharos.server.spi.RaftRole;
+import dev.pharos.server.spi.cluster.RaftRole;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.raft.storage.SimDisk;
-import dev.pharos.server.spi.RaftRole;
+import dev.pharos.server.spi.cluster.RaftRole;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -7,7 +7,8 @@ import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.naming.PersistentCommand;
-import dev.pharos.server.spi.CommitHandler;
+import dev.pharos.server.cluster.raft.snapshot.SnapshotSource;
+import dev.pharos.server.spi.log.CommitHandler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,9 +22,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  * State machine whose state is the list of applied commands; a namespace named {@code poison} makes
  * it fail.
  */
-final class RecordingState implements CommitHandler, SnapshotSource {
+public final class RecordingState implements CommitHandler, SnapshotSource {
     /** Returns a command that is applied under this name. */
-    static ConfigCommand remove(String namespace) {
+    public static ConfigCommand remove(String namespace) {
         return new ConfigCommand.RemoveNamespace(new Namespace(namespace), 0);
     }
 
@@ -32,7 +33,7 @@ final class RecordingState implements CommitHandler, SnapshotSource {
     private volatile String obstacle = "";
     private final AtomicInteger images = new AtomicInteger();
 
-    List<String> applied() {
+    public List<String> applied() {
         return applied;
     }
 

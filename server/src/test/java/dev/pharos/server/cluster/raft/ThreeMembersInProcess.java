@@ -6,15 +6,17 @@ import static org.awaitility.Awaitility.await;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.bootstrap.SystemRuntime;
-import dev.pharos.server.cluster.ConsensusGroup;
-import dev.pharos.server.cluster.NoLeaderReason;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
+import dev.pharos.server.cluster.membership.ConsensusGroup;
+import dev.pharos.server.cluster.membership.NoLeaderReason;
+import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
 import dev.pharos.server.cluster.raft.storage.DiskSpaceListener;
 import dev.pharos.server.cluster.raft.storage.SegmentLogSettings;
+import dev.pharos.server.cluster.raft.storage.SegmentLogStorage;
 import dev.pharos.server.cluster.raft.storage.SimDisk;
 import dev.pharos.server.metrics.LogMeter;
-import dev.pharos.server.spi.ClusterView;
-import dev.pharos.server.spi.RaftRole;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.RaftRole;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -30,7 +32,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
 /** Three members in one process, each with its own folder, clock and state. */
-final class ThreeMembersInProcess implements AutoCloseable {
+public final class ThreeMembersInProcess implements AutoCloseable {
     static final Fault NOBODY = new Fault.NoLeader("two of three are missing", "start them");
 
     /** Election timeout with which a leader outlasts a pause of the test's JVM. */
@@ -48,17 +50,17 @@ final class ThreeMembersInProcess implements AutoCloseable {
     private final List<Optional<RunningMember>> members = new ArrayList<>();
 
     /** Running member. */
-    record RunningMember(
+    public record RunningMember(
             NodeId id, SystemRuntime runtime, RecordingState recordingState, RaftLog log) {
         ClusterView.RaftStatus status() {
             return log.group().status().orElseThrow();
         }
 
-        Optional<NodeId> leader() {
+        public Optional<NodeId> leader() {
             return log.group().status().flatMap(ClusterView.RaftStatus::leader);
         }
 
-        long term() {
+        public long term() {
             return status().term();
         }
     }
@@ -68,7 +70,7 @@ final class ThreeMembersInProcess implements AutoCloseable {
     }
 
     /** {@code silence} is the election timeout. */
-    ThreeMembersInProcess(Path folder, RaftSettings.SnapshotPolicy due, Duration silence) {
+    public ThreeMembersInProcess(Path folder, RaftSettings.SnapshotPolicy due, Duration silence) {
         this.folder = folder;
         this.due = due;
         this.silence = silence;
@@ -99,7 +101,7 @@ final class ThreeMembersInProcess implements AutoCloseable {
     }
 
     /** Founds a group of one, which leads, and adds the other two. */
-    void addMembers() {
+    public void addMembers() {
         start(0, List.of(id(0)));
         found(0);
         RunningMember first = member(0);
@@ -111,7 +113,7 @@ final class ThreeMembersInProcess implements AutoCloseable {
         }
     }
 
-    InProcessLinks hub() {
+    public InProcessLinks hub() {
         return hub;
     }
 
@@ -119,11 +121,11 @@ final class ThreeMembersInProcess implements AutoCloseable {
         return ids.get(place);
     }
 
-    List<Throwable> broken() {
+    public List<Throwable> broken() {
         return broken;
     }
 
-    RunningMember member(int place) {
+    public RunningMember member(int place) {
         return members.get(place).orElseThrow();
     }
 
@@ -230,7 +232,7 @@ final class ThreeMembersInProcess implements AutoCloseable {
     }
 
     /** Returns the place of the leader that all running members follow. */
-    int leader() {
+    public int leader() {
         return await().until(this::commonLeader, place -> place >= 0);
     }
 
@@ -244,7 +246,7 @@ final class ThreeMembersInProcess implements AutoCloseable {
         return members.get(place).isPresent() ? place : -1;
     }
 
-    int follower() {
+    public int follower() {
         int leader = leader();
         return members.get((leader + 1) % 3).isPresent() ? (leader + 1) % 3 : (leader + 2) % 3;
     }

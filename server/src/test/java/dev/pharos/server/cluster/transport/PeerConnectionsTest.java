@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.spi.NodeAddress;
-import dev.pharos.server.spi.PeerLink;
-import dev.pharos.server.spi.PeerLink.Topic;
+import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerLink.Topic;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.embedded.EmbeddedChannel;

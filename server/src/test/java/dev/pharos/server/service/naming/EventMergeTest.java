@@ -1,15 +1,15 @@
 package dev.pharos.server.service.naming;
 
-import static dev.pharos.server.spi.InstanceEvent.Kind.REGISTERED;
-import static dev.pharos.server.spi.InstanceEvent.Kind.REMOVED;
+import static dev.pharos.server.spi.naming.InstanceEvent.Kind.REGISTERED;
+import static dev.pharos.server.spi.naming.InstanceEvent.Kind.REMOVED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.service.naming.ServiceHistoryService.Entry;
 import dev.pharos.server.spi.Caller;
-import dev.pharos.server.spi.EventReason;
-import dev.pharos.server.spi.InstanceEvent;
+import dev.pharos.server.spi.naming.EventReason;
+import dev.pharos.server.spi.naming.InstanceEvent;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

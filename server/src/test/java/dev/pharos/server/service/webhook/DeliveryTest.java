@@ -6,7 +6,7 @@ import dev.pharos.core.webhook.Webhook;
 import dev.pharos.core.webhook.WebhookEvent;
 import dev.pharos.server.api.webhook.HttpWebhookSender;
 import dev.pharos.server.api.webhook.Receiver;
-import dev.pharos.server.bootstrap.SystemRuntime;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.spi.AllowedNetworks;
 import java.io.IOException;
 import java.time.Duration;

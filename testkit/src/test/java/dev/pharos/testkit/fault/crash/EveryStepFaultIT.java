@@ -3,9 +3,9 @@ package dev.pharos.testkit.fault.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.pharos.server.bootstrap.folder.DataFolder;
-import dev.pharos.server.cli.BackupRestorer;
-import dev.pharos.server.storage.mysql.RestorePolicy;
+import dev.pharos.server.backup.BackupRestorer;
+import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.storage.RestorePolicy;
 import dev.pharos.testkit.machine.Tools;
 import java.io.IOException;
 import java.nio.file.Files;

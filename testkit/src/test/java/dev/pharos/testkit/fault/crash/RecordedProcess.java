@@ -3,9 +3,9 @@ package dev.pharos.testkit.fault.crash;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
-import dev.pharos.server.bootstrap.folder.DataFolder;
-import dev.pharos.server.cli.BackupRestorer;
-import dev.pharos.server.storage.mysql.RestorePolicy;
+import dev.pharos.server.backup.BackupRestorer;
+import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.storage.RestorePolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 

@@ -18,8 +18,8 @@ import java.util.zip.CRC32C;
  * @param segment last segment; if the log has a later file, that has no record
  * @param index index of a synced record; one less than the segment's first if there was none
  */
-record LogExtentFile(SegmentName segment, long index) {
-    static final String FILE = "reach";
+public record LogExtentFile(SegmentName segment, long index) {
+    public static final String FILE = "reach";
     private static final String TEMPORARY = FILE + ".new";
     private static final int BYTES = 36;
     private static final long MAGIC = 0x5048_4152_4f53_5243L; // PHAROSRC

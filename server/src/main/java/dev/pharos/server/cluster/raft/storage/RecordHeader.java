@@ -13,8 +13,8 @@ import java.util.zip.CRC32C;
  *     any part may reach the disk, also the end without the beginning. But a batch is written only
  *     when all before it are synced, so the place tells a torn tail from damage in the middle.
  */
-record RecordHeader(int length, long index, int place) {
-    static final int BYTES = 20;
+public record RecordHeader(int length, long index, int place) {
+    public static final int BYTES = 20;
     private static final int CHECKSUM_BYTES = 4;
 
     /** Encodes the header of a record, without the record itself. */

@@ -15,14 +15,14 @@ import java.util.zip.CRC32C;
  *     in one step: files of an earlier era are leftovers
  * @param firstIndex index of the first record
  */
-record SegmentName(int era, long firstIndex) implements Comparable<SegmentName> {
-    static final int HEADER_BYTES = 28;
+public record SegmentName(int era, long firstIndex) implements Comparable<SegmentName> {
+    public static final int HEADER_BYTES = 28;
     private static final long MAGIC = 0x5048_4152_4f53_4c47L; // PHAROSLG
     private static final int FORMAT = 1;
     private static final Pattern FILE = Pattern.compile("(\\d{9})-(\\d{18})\\.log");
 
     /** Parses the name of a file; empty if it is not a segment. */
-    static Optional<SegmentName> parse(String file) {
+    public static Optional<SegmentName> parse(String file) {
         Matcher matcher = FILE.matcher(file);
         if (!matcher.matches()) {
             return Optional.empty();

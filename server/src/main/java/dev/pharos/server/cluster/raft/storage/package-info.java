@@ -1,4 +1,4 @@
-/** Files of the replicated log: segments, snapshots, configuration history and backups. */
+/** Files that store the Raft log and the votes. */
 @NullMarked
 package dev.pharos.server.cluster.raft.storage;
 

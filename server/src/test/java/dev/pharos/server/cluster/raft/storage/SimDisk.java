@@ -84,7 +84,7 @@ public final class SimDisk implements Disk {
     }
 
     /** Returns a folder with the same files, all synced. */
-    SimDisk copy() {
+    public SimDisk copy() {
         SimDisk disk = new SimDisk(0);
         files.forEach((name, file) -> disk.put(name, file.now.clone()));
         return disk;

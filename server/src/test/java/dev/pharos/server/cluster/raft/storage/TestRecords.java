@@ -9,14 +9,14 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /** Records to append, and those that a log has. */
-final class TestRecords {
+public final class TestRecords {
     private TestRecords() {}
 
     static byte[] record(String text) {
         return text.getBytes(UTF_8);
     }
 
-    static List<byte[]> batch(String... texts) {
+    public static List<byte[]> batch(String... texts) {
         return Stream.of(texts).map(TestRecords::record).toList();
     }
 
@@ -31,7 +31,7 @@ final class TestRecords {
     }
 
     /** Returns all records, in order. */
-    static List<byte[]> all(SegmentLog log) throws IOException {
+    public static List<byte[]> all(SegmentLog log) throws IOException {
         List<byte[]> records = new ArrayList<>();
         for (long i = log.firstIndex(); i <= log.lastIndex(); i++) {
             records.add(log.read(i).orElseThrow());

@@ -1,0 +1,124 @@
+package dev.pharos.server.api.json.ai;
+
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.service.agent.Agent;
+import dev.pharos.server.service.agent.AgentCard;
+import dev.pharos.server.service.agent.AgentCard.Registration;
+import dev.pharos.server.service.agent.AgentFormat;
+import dev.pharos.server.service.versioned.Versions;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** JSON of agents in configurations. Source: Nacos 3.1 and 3.2. */
+public final class AgentDocuments implements AgentFormat {
+    static final String NAME = "name";
+    static final String VERSION = "version";
+    static final String REGISTRATION = "registrationType";
+
+    private static final String LATEST_VERSION = "latestPublishedVersion";
+    private static final String VERSION_DETAILS = "versionDetails";
+
+    /** Members of a card that the index repeats. */
+    private static final List<String> BASIC =
+            List.of(
+                    "protocolVersion",
+                    NAME,
+                    "description",
+                    VERSION,
+                    "iconUrl",
+                    "capabilities",
+                    "skills");
+
+    @Override
+    public Optional<Agent> agent(String text) {
+        return Json.read(text, AgentDocuments::agent).flatMap(Function.identity());
+    }
+
+    private static Optional<Agent> agent(JsonObject json) {
+        if (!json.has(VERSION_DETAILS) || !json.has(NAME)) {
+            return Optional.empty();
+        }
+        List<Agent.Version> versions =
+                json.objects(VERSION_DETAILS).stream()
+                        .map(
+                                one ->
+                                        new Agent.Version(
+                                                one.text(VERSION, ""),
+                                                one.text("createdAt", ""),
+                                                one.text("updatedAt", "")))
+                        .toList();
+        return Optional.of(
+                new Agent(card(json), new Versions<>(json.text(LATEST_VERSION, ""), versions)));
+    }
+
+    @Override
+    public String text(Agent agent) {
+        return index(agent).json();
+    }
+
+    /** Returns an agent as it is stored and listed. */
+    public static JsonObject index(Agent agent) {
+        Map<String, @Nullable Object> members =
+                new LinkedHashMap<>(Json.parse(agent.summary().json()).members());
+        members.keySet().retainAll(BASIC);
+        if (!agent.versions().latest().isEmpty()) {
+            members.put(LATEST_VERSION, agent.versions().latest());
+        }
+        members.put(VERSION_DETAILS, versions(agent));
+        members.put(REGISTRATION, agent.summary().registration().name());
+        return new JsonObject(members);
+    }
+
+    /** Returns the versions of an agent, each with whether it is the latest. */
+    public static List<JsonObject> versions(Agent agent) {
+        List<JsonObject> versions = new ArrayList<>();
+        for (Agent.Version version : agent.versions().all()) {
+            Map<String, @Nullable Object> members = new LinkedHashMap<>();
+            members.put(VERSION, version.number());
+            members.put("createdAt", version.created());
+            members.put("updatedAt", version.updated());
+            members.put("latest", version.number().equals(agent.versions().latest()));
+            versions.add(new JsonObject(members));
+        }
+        return versions;
+    }
+
+    @Override
+    public Optional<AgentCard> card(String text) {
+        return Json.read(text, json -> card(AgentInterfaces.inBothForms(json)));
+    }
+
+    private static AgentCard card(JsonObject json) {
+        boolean isService = json.text(REGISTRATION, "").equalsIgnoreCase("SERVICE");
+        return card(json, isService ? Registration.SERVICE : Registration.URL);
+    }
+
+    /** Leaves out the members that a server adds to a card. */
+    static AgentCard card(JsonObject json, Registration registration) {
+        Map<String, @Nullable Object> members = new LinkedHashMap<>(json.members());
+        members.remove(REGISTRATION);
+        members.remove("latestVersion");
+        members.values().removeIf(Objects::isNull);
+        return new AgentCard(
+                json.text(NAME, ""),
+                json.text(VERSION, ""),
+                registration,
+                new JsonObject(members).json());
+    }
+
+    @Override
+    public String text(AgentCard card) {
+        return stored(card).json();
+    }
+
+    static JsonObject stored(AgentCard card) {
+        return Json.parse(card.json()).with(REGISTRATION, card.registration().name());
+    }
+}

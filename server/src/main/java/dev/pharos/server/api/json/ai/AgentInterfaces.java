@@ -1,0 +1,131 @@
+package dev.pharos.server.api.json.ai;
+
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.service.agent.AgentEndpoint;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Addresses in an agent card. A2A 1.0 lists them as {@code supportedInterfaces}; earlier cards have
+ * the first one in members of their own, and the others as {@code additionalInterfaces}. Cards get
+ * both forms, so that clients of either generation can read them.
+ *
+ * <p>Source: Nacos 3.2.
+ */
+final class AgentInterfaces {
+    private static final String SUPPORTED = "supportedInterfaces";
+    private static final String ADDITIONAL = "additionalInterfaces";
+    private static final String URL = "url";
+    private static final String PREFERRED = "preferredTransport";
+    private static final String TRANSPORT = "transport";
+    private static final String BINDING = "protocolBinding";
+    private static final String PROTOCOL_VERSION = "protocolVersion";
+    private static final String EXTENDED = "extendedAgentCard";
+    private static final String FORMER_EXTENDED = "supportsAuthenticatedExtendedCard";
+
+    private AgentInterfaces() {}
+
+    /** Returns a card with the form that it lacks. */
+    static JsonObject inBothForms(JsonObject sent) {
+        JsonObject card = withExtendedFlags(sent);
+        List<JsonObject> supported = interfaces(card, SUPPORTED);
+        if (!supported.isEmpty()) {
+            JsonObject both = withFirst(card, supported);
+            return card.has(ADDITIONAL)
+                    ? both
+                    : both.with(ADDITIONAL, supported.subList(1, supported.size()));
+        }
+        JsonObject first = complete(card, entry(card.text(URL, ""), card.text(PREFERRED, "")));
+        if (!isComplete(first)) {
+            return card;
+        }
+        List<JsonObject> all = new ArrayList<>(List.of(first));
+        all.addAll(interfaces(card, ADDITIONAL));
+        return card.with(SUPPORTED, all);
+    }
+
+    /** Returns whether a card in both forms has interfaces, and says all that clients need. */
+    static boolean areComplete(JsonObject card) {
+        List<JsonObject> supported = card.objects(SUPPORTED);
+        return !supported.isEmpty() && supported.stream().allMatch(AgentInterfaces::isComplete);
+    }
+
+    /**
+     * Returns a card whose addresses are those of endpoints.
+     *
+     * @param choice picks the first among those with the preferred transport
+     */
+    static JsonObject replace(JsonObject card, List<AgentEndpoint> endpoints, int choice) {
+        List<JsonObject> all = new ArrayList<>();
+        for (AgentEndpoint endpoint : endpoints) {
+            JsonObject entry = entry(endpoint.url(), endpoint.property(TRANSPORT, "JSONRPC"));
+            for (String name : List.of(PROTOCOL_VERSION, "tenant")) {
+                String value = endpoint.property(name, "");
+                entry = value.isEmpty() ? entry : entry.with(name, value);
+            }
+            all.add(complete(card, entry));
+        }
+        String transport = card.text(PREFERRED, "");
+        List<JsonObject> preferred =
+                all.stream()
+                        .filter(one -> one.text(BINDING, "").equalsIgnoreCase(transport))
+                        .toList();
+        List<JsonObject> candidates = preferred.isEmpty() ? all : preferred;
+        JsonObject first = candidates.get(Math.floorMod(choice, candidates.size()));
+        Collections.swap(all, 0, all.indexOf(first));
+        return withFirst(card, all).with(ADDITIONAL, all);
+    }
+
+    private static JsonObject withFirst(JsonObject card, List<JsonObject> supported) {
+        JsonObject first = supported.getFirst();
+        return card.with(SUPPORTED, supported)
+                .with(URL, first.text(URL, ""))
+                .with(PREFERRED, first.text(BINDING, ""))
+                .with(PROTOCOL_VERSION, first.text(PROTOCOL_VERSION, ""));
+    }
+
+    private static JsonObject withExtendedFlags(JsonObject card) {
+        JsonObject capabilities = card.object("capabilities").orElseGet(AgentInterfaces::empty);
+        if (capabilities.has(EXTENDED)) {
+            return card.with(FORMER_EXTENDED, capabilities.flag(EXTENDED, false));
+        }
+        return card.with(
+                "capabilities",
+                card.has(FORMER_EXTENDED)
+                        ? capabilities.with(EXTENDED, card.flag(FORMER_EXTENDED, false))
+                        : capabilities);
+    }
+
+    private static List<JsonObject> interfaces(JsonObject card, String name) {
+        return card.objects(name).stream().map(entry -> complete(card, entry)).toList();
+    }
+
+    /** Gives an interface both names of its transport, and what it leaves to the card. */
+    private static JsonObject complete(JsonObject card, JsonObject entry) {
+        String binding =
+                entry.text(BINDING)
+                        .or(() -> entry.text(TRANSPORT))
+                        .orElse(card.text(PREFERRED, ""));
+        return entry.with(TRANSPORT, entry.text(TRANSPORT, binding))
+                .with(BINDING, binding)
+                .with(
+                        PROTOCOL_VERSION,
+                        entry.text(PROTOCOL_VERSION, card.text(PROTOCOL_VERSION, "")));
+    }
+
+    private static boolean isComplete(JsonObject entry) {
+        return Stream.of(URL, BINDING, PROTOCOL_VERSION)
+                .noneMatch(name -> entry.text(name, "").isBlank());
+    }
+
+    private static JsonObject entry(String url, String transport) {
+        return empty().with(URL, url).with(TRANSPORT, transport);
+    }
+
+    private static JsonObject empty() {
+        return new JsonObject(new LinkedHashMap<>());
+    }
+}

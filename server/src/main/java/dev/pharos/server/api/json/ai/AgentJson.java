@@ -1,0 +1,92 @@
+package dev.pharos.server.api.json.ai;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.api.json.InvalidJsonException;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.service.agent.AgentCard;
+import dev.pharos.server.service.agent.AgentCard.Registration;
+import dev.pharos.server.service.agent.AgentEndpoint;
+import dev.pharos.server.service.agent.AgentService;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Agents as clients send and read them.
+ *
+ * <p>Fails: {@code Invalid}, thrown, for what is missing or unfit. Source: Nacos 3.1 and 3.2.
+ */
+public final class AgentJson {
+    private static final int PORT_MAX = 65_535;
+
+    private AgentJson() {}
+
+    /** Reads a card to be published, and adds the members that clients expect in every card. */
+    public static AgentCard card(JsonObject sent, Registration registration) {
+        try {
+            return AgentDocuments.card(complete(sent), registration);
+        } catch (InvalidJsonException unfit) {
+            throw invalid("agentCard", String.valueOf(unfit.getMessage()), "an agent card");
+        }
+    }
+
+    private static JsonObject complete(JsonObject sent) {
+        for (String name : List.of(AgentDocuments.NAME, AgentDocuments.VERSION)) {
+            if (sent.text(name, "").isBlank()) {
+                throw invalid("agentCard." + name, "", "a value");
+            }
+        }
+        JsonObject card = AgentInterfaces.inBothForms(sent);
+        if (!AgentInterfaces.areComplete(card)) {
+            throw invalid(
+                    "agentCard.supportedInterfaces",
+                    "",
+                    "interfaces with url, protocolBinding and protocolVersion, or a card with url,"
+                            + " preferredTransport and protocolVersion");
+        }
+        return card.with("description", card.text("description", ""))
+                .with("defaultInputModes", card.texts("defaultInputModes"))
+                .with("defaultOutputModes", card.texts("defaultOutputModes"))
+                .with("skills", card.objects("skills"));
+    }
+
+    /** Reads a {@code registrationType}, in any case. */
+    public static Registration registration(String text) {
+        return Arrays.stream(Registration.values())
+                .filter(one -> one.name().equalsIgnoreCase(text))
+                .findFirst()
+                .orElseThrow(() -> invalid(AgentDocuments.REGISTRATION, text, "URL or SERVICE"));
+    }
+
+    public static AgentEndpoint endpoint(JsonObject json) {
+        String address = json.text("address", "");
+        int port = json.integer("port", 0);
+        if (address.isBlank()) {
+            throw invalid("endpoint.address", "", "a value");
+        }
+        if (port < 1 || port > PORT_MAX) {
+            throw invalid("endpoint.port", Integer.toString(port), "1.." + PORT_MAX);
+        }
+        Map<String, String> properties = new TreeMap<>();
+        AgentEndpoint.PROPERTIES.forEach(name -> properties.put(name, json.text(name, "")));
+        return new AgentEndpoint(address, port, properties);
+    }
+
+    /**
+     * Returns a version with its addresses. The reader's address picks the first one: so readers
+     * are spread over the endpoints, and a subscriber is not told of a change at each poll.
+     */
+    public static JsonObject detail(AgentService.Detail detail, String readerIp) {
+        JsonObject card =
+                AgentDocuments.stored(detail.card()).with("latestVersion", detail.isLatest());
+        return detail.endpoints().isEmpty()
+                ? card
+                : AgentInterfaces.replace(card, detail.endpoints(), readerIp.hashCode());
+    }
+
+    private static FaultException invalid(String field, String value, String expected) {
+        return new FaultException(new Fault.Invalid(field, value, expected));
+    }
+}

@@ -1,0 +1,198 @@
+package dev.pharos.server.api.json.ai;
+
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.service.mcp.McpFormat;
+import dev.pharos.server.service.mcp.McpServer;
+import dev.pharos.server.service.mcp.McpSpecification;
+import dev.pharos.server.service.mcp.McpSpecification.Endpoints;
+import dev.pharos.server.service.versioned.Versions;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * JSON of MCP servers in configurations, as Nacos 3 writes it and gateways read it. Members that
+ * this server does not know are kept.
+ */
+public final class McpDocuments implements McpFormat {
+    static final String ID = "id";
+    static final String NAME = "name";
+    static final String VERSION = "version";
+    static final String VERSION_DETAIL = "versionDetail";
+    static final String VERSION_DETAILS = "versionDetails";
+    static final String LATEST_VERSION = "latestPublishedVersion";
+    static final String REMOTE = "remoteServerConfig";
+    static final String LOCAL = "localServerConfig";
+
+    private static final String RELEASE_DATE = "release_date";
+    private static final String SERVICE = "serviceRef";
+    private static final String TOOLS_ID = "toolsDescriptionRef";
+    private static final String RESOURCES_ID = "resourceDescriptionRef";
+
+    /** Members that are no part of a description, because they follow from others. */
+    private static final Set<String> DERIVED =
+            Set.of(
+                    ID,
+                    NAME,
+                    "namespaceId",
+                    VERSION,
+                    VERSION_DETAIL,
+                    VERSION_DETAILS,
+                    LATEST_VERSION,
+                    "allVersions",
+                    TOOLS_ID,
+                    "toolSpec",
+                    RESOURCES_ID,
+                    "resourceSpec",
+                    "backendEndpoints",
+                    "frontendEndpoints");
+
+    @Override
+    public Optional<McpServer> server(String text) {
+        return Json.read(text, McpDocuments::server)
+                .filter(server -> !server.id().isBlank() && !server.versions().all().isEmpty());
+    }
+
+    private static McpServer server(JsonObject json) {
+        List<McpServer.Version> versions =
+                json.objects(VERSION_DETAILS).stream().map(McpDocuments::version).toList();
+        String newest = versions.isEmpty() ? "" : versions.getLast().number();
+        return new McpServer(
+                json.text(ID, ""),
+                json.text(NAME, ""),
+                new Versions<>(json.text(LATEST_VERSION, newest), versions),
+                description(json).json());
+    }
+
+    @Override
+    public String text(McpServer server) {
+        Map<String, @Nullable Object> members = new LinkedHashMap<>();
+        members.put(ID, server.id());
+        members.put(NAME, server.name());
+        members.putAll(Json.parse(server.description()).members());
+        members.remove(REMOTE);
+        members.remove(LOCAL);
+        members.put(LATEST_VERSION, server.latest());
+        members.put(VERSION_DETAILS, versions(server));
+        return new JsonObject(members).json();
+    }
+
+    @Override
+    public Optional<McpSpecification> specification(Namespace namespace, String text) {
+        return Json.read(
+                text,
+                json ->
+                        new McpSpecification(
+                                json.text(NAME, ""),
+                                version(json.object(VERSION_DETAIL).orElse(json)),
+                                isRemote(json),
+                                endpoints(namespace, json),
+                                json.text(TOOLS_ID),
+                                json.text(RESOURCES_ID).filter(id -> !id.isBlank()),
+                                description(json).json()));
+    }
+
+    @Override
+    public String text(String id, McpSpecification specification) {
+        Map<String, @Nullable Object> members = new LinkedHashMap<>();
+        members.put(ID, id);
+        members.put(NAME, specification.name());
+        members.putAll(Json.parse(specification.description()).members());
+        members.put(
+                VERSION_DETAIL,
+                object(
+                        Map.entry(VERSION, specification.version().number()),
+                        Map.entry(RELEASE_DATE, specification.version().released())));
+        specification
+                .endpoints()
+                .ifPresent(
+                        endpoints -> {
+                            Map<String, @Nullable Object> remote = new LinkedHashMap<>();
+                            if (members.get(REMOTE) instanceof JsonObject sent) {
+                                remote.putAll(sent.members());
+                            }
+                            remote.put(SERVICE, service(endpoints));
+                            members.put(REMOTE, new JsonObject(remote));
+                        });
+        specification.toolsId().ifPresent(tools -> members.put(TOOLS_ID, tools));
+        specification.resourcesId().ifPresent(resources -> members.put(RESOURCES_ID, resources));
+        return new JsonObject(members).json();
+    }
+
+    /** Returns the versions of a server, each with whether it is the latest. */
+    static List<JsonObject> versions(McpServer server) {
+        return server.versions().all().stream().map(version -> version(server, version)).toList();
+    }
+
+    static JsonObject version(McpServer server, McpServer.Version version) {
+        return object(
+                Map.entry(VERSION, version.number()),
+                Map.entry(RELEASE_DATE, version.released()),
+                Map.entry("is_latest", version.number().equals(server.latest())));
+    }
+
+    private static McpServer.Version version(JsonObject json) {
+        return new McpServer.Version(json.text(VERSION, ""), json.text(RELEASE_DATE, ""));
+    }
+
+    /** Returns the members that have a value, without those that follow from others. */
+    static JsonObject description(JsonObject json) {
+        Map<String, @Nullable Object> members = new LinkedHashMap<>(json.members());
+        members.keySet().removeAll(DERIVED);
+        members.values().removeIf(value -> value == null);
+        return new JsonObject(members);
+    }
+
+    /** Returns whether clients reach the server over the network. */
+    static boolean isRemote(JsonObject json) {
+        return !json.text("protocol", "stdio").equalsIgnoreCase("stdio");
+    }
+
+    /** Returns the service that a server names for its addresses. */
+    static Optional<Endpoints> endpoints(Namespace namespace, JsonObject json) {
+        return json.object(REMOTE)
+                .flatMap(remote -> remote.object(SERVICE))
+                .filter(service -> !service.text("serviceName", "").isBlank())
+                .map(service -> service(namespace, service));
+    }
+
+    /** Reads the name of a service; {@code namespace} counts if it has none of its own. */
+    static Endpoints service(Namespace namespace, JsonObject json) {
+        String own = json.text("namespaceId", "");
+        String group = json.text("groupName", "");
+        return new Endpoints(
+                new ServiceName(
+                        own.isBlank() ? namespace : Namespace.ofServices(own),
+                        group.isBlank() ? ServiceName.DEFAULT_GROUP : group,
+                        json.text("serviceName", "")),
+                json.text("transportProtocol", ""));
+    }
+
+    private static JsonObject service(Endpoints endpoints) {
+        return object(
+                Map.entry("namespaceId", endpoints.service().namespace().id()),
+                Map.entry("groupName", endpoints.service().group()),
+                Map.entry("serviceName", endpoints.service().name()),
+                Map.entry("transportProtocol", endpoints.transport()));
+    }
+
+    @SafeVarargs
+    private static JsonObject object(Map.Entry<String, Object>... entries) {
+        Map<String, @Nullable Object> members = new LinkedHashMap<>();
+        for (Map.Entry<String, Object> entry : entries) {
+            members.put(entry.getKey(), entry.getValue());
+        }
+        return new JsonObject(members);
+    }
+
+    /** Parses an object; empty for any other text. */
+    static Optional<JsonObject> parse(String text) {
+        return Json.read(text, json -> json);
+    }
+}

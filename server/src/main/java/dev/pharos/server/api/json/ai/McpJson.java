@@ -1,0 +1,296 @@
+package dev.pharos.server.api.json.ai;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.service.mcp.McpServer;
+import dev.pharos.server.service.mcp.McpService;
+import dev.pharos.server.service.mcp.McpSpecification;
+import dev.pharos.server.service.mcp.McpSpecification.Endpoints;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * MCP servers as clients send and read them.
+ *
+ * <p>Source: Nacos 3.0.3 and 3.1.
+ */
+public final class McpJson {
+    private static final String CAPABILITIES = "capabilities";
+    private static final String ENABLED = "enabled";
+    private static final int PORT_MAX = 65_535;
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
+    private static final Pattern UUID =
+            Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    /** Members that every response has, if only as null. */
+    private static final List<String> SHOWN =
+            List.of(
+                    "protocol",
+                    "frontProtocol",
+                    "description",
+                    "repository",
+                    "packages",
+                    McpDocuments.REMOTE,
+                    McpDocuments.LOCAL);
+
+    /** Parts of a request that publishes a version. */
+    public record Sent(
+            JsonObject server,
+            Optional<JsonObject> tools,
+            Optional<JsonObject> resources,
+            Optional<JsonObject> endpoint) {}
+
+    private McpJson() {}
+
+    /** Reads a version to be published. Fails: {@code Invalid} for what is missing or unfit. */
+    public static McpService.Publication publication(Namespace namespace, Sent sent) {
+        JsonObject server = sent.server();
+        String name = required(server, McpDocuments.NAME, "serverSpecification.name");
+        String number =
+                required(
+                        server.object(McpDocuments.VERSION_DETAIL).orElse(server),
+                        McpDocuments.VERSION,
+                        "serverSpecification.versionDetail.version");
+        // Consoles also send an empty endpoint for a server that clients start themselves.
+        Optional<JsonObject> endpoint = sent.endpoint().filter(_ -> McpDocuments.isRemote(server));
+        Optional<Instance.Address> address =
+                endpoint.filter(McpJson::isAddress).map(McpJson::address);
+        Optional<Endpoints> endpoints =
+                endpoint.map(McpJson::data)
+                        .map(
+                                data ->
+                                        address.isPresent()
+                                                ? Endpoints.own(
+                                                        namespace,
+                                                        name,
+                                                        number,
+                                                        data.text("transportProtocol", ""))
+                                                : service(namespace, data));
+        return new McpService.Publication(
+                server.scalar(McpDocuments.ID).filter(UUID.asMatchPredicate()),
+                new McpSpecification(
+                        name,
+                        new McpServer.Version(number, ""),
+                        McpDocuments.isRemote(server),
+                        endpoints.or(() -> McpDocuments.endpoints(namespace, server)),
+                        Optional.empty(),
+                        Optional.empty(),
+                        description(sent)),
+                sent.tools().map(JsonObject::json),
+                sent.resources().map(JsonObject::json),
+                address);
+    }
+
+    /** Returns whether an endpoint is an address, and not the name of a service. */
+    private static boolean isAddress(JsonObject endpoint) {
+        String type = endpoint.text("type", "");
+        if (type.equalsIgnoreCase("DIRECT") || type.equalsIgnoreCase("REF")) {
+            return type.equalsIgnoreCase("DIRECT");
+        }
+        throw new FaultException(
+                new Fault.Invalid("endpointSpecification.type", type, "DIRECT or REF"));
+    }
+
+    private static JsonObject data(JsonObject endpoint) {
+        return endpoint.object("data")
+                .orElseThrow(
+                        () ->
+                                new FaultException(
+                                        new Fault.Invalid(
+                                                "endpointSpecification.data", "", "an object")));
+    }
+
+    private static Endpoints service(Namespace namespace, JsonObject data) {
+        required(data, "serviceName", "endpointSpecification.data.serviceName");
+        return McpDocuments.service(namespace, data);
+    }
+
+    private static Instance.Address address(JsonObject endpoint) {
+        JsonObject data = data(endpoint);
+        String port = required(data, "port", "endpointSpecification.data.port");
+        if (data.integer("port", 0) < 1 || data.integer("port", 0) > PORT_MAX) {
+            throw new FaultException(
+                    new Fault.Invalid("endpointSpecification.data.port", port, "1.." + PORT_MAX));
+        }
+        return new Instance.Address(
+                required(data, "address", "endpointSpecification.data.address"),
+                data.integer("port", 0),
+                Instance.DEFAULT_CLUSTER);
+    }
+
+    private static String required(JsonObject json, String name, String shown) {
+        String value = json.text(name, "").strip();
+        if (value.isEmpty()) {
+            throw new FaultException(new Fault.Invalid(shown, "", "a value"));
+        }
+        return value;
+    }
+
+    /**
+     * A server with tools or resources has that capability, whether or not its publisher says so.
+     */
+    private static String description(Sent sent) {
+        Map<String, @Nullable Object> members =
+                new LinkedHashMap<>(McpDocuments.description(sent.server()).members());
+        List<String> capabilities = new ArrayList<>(sent.server().texts(CAPABILITIES));
+        boolean hasTools =
+                sent.tools().filter(tools -> !tools.objects("tools").isEmpty()).isPresent();
+        if (hasTools && !capabilities.contains("TOOL")) {
+            capabilities.add("TOOL");
+        }
+        boolean hasResources =
+                sent.resources()
+                        .filter(
+                                all ->
+                                        !all.objects("resources").isEmpty()
+                                                || !all.objects("resourceTemplates").isEmpty())
+                        .isPresent();
+        if (hasResources && !capabilities.contains("RESOURCE")) {
+            capabilities.add("RESOURCE");
+        }
+        members.put(CAPABILITIES, capabilities);
+        members.put(ENABLED, sent.server().flag(ENABLED, true));
+        return new JsonObject(members).json();
+    }
+
+    /** Returns a server as an entry of a list. */
+    public static JsonObject summary(McpServer server) {
+        Map<String, @Nullable Object> members =
+                members(server, server.latest(), server.description());
+        members.put(McpDocuments.LATEST_VERSION, server.latest());
+        members.put(McpDocuments.VERSION_DETAILS, McpDocuments.versions(server));
+        return new JsonObject(members);
+    }
+
+    /** Returns a version with its tools and addresses. */
+    public static JsonObject detail(McpService.Detail detail) {
+        McpSpecification specification = detail.specification();
+        Map<String, @Nullable Object> members =
+                members(
+                        detail.server(),
+                        specification.version().number(),
+                        specification.description());
+        Optional<JsonObject> remote =
+                Optional.of(Json.parse(specification.description()))
+                        .filter(_ -> specification.isRemote())
+                        .map(json -> json.object(McpDocuments.REMOTE).orElse(json));
+        members.put("backendEndpoints", remote.map(one -> backends(detail, one)).orElse(null));
+        members.put("frontendEndpoints", remote.map(one -> frontends(detail, one)).orElse(null));
+        members.put("toolSpec", detail.tools().flatMap(McpDocuments::parse).orElse(null));
+        detail.resources()
+                .flatMap(McpDocuments::parse)
+                .ifPresent(resources -> members.put("resourceSpec", resources));
+        members.put("allVersions", McpDocuments.versions(detail.server()));
+        members.put("namespaceId", detail.namespace().id());
+        return new JsonObject(members);
+    }
+
+    private static Map<String, @Nullable Object> members(
+            McpServer server, String version, String description) {
+        Map<String, @Nullable Object> members = new LinkedHashMap<>();
+        members.put(McpDocuments.ID, server.id());
+        members.put(McpDocuments.NAME, server.name());
+        SHOWN.forEach(name -> members.put(name, null));
+        members.put(ENABLED, true);
+        members.put(CAPABILITIES, List.of());
+        members.putAll(Json.parse(description).members());
+        members.put(
+                McpDocuments.VERSION_DETAIL,
+                server.version(version).map(one -> McpDocuments.version(server, one)).orElse(null));
+        members.put(McpDocuments.VERSION, version);
+        return members;
+    }
+
+    /** Returns the addresses of the server itself. */
+    private static List<JsonObject> backends(McpService.Detail detail, JsonObject remote) {
+        String transport =
+                detail.specification()
+                        .endpoints()
+                        .map(Endpoints::transport)
+                        .filter(one -> !one.isBlank())
+                        .orElse("http");
+        return detail.specification().endpoints().map(detail.instances()).orElse(List.of()).stream()
+                .map(
+                        instance ->
+                                endpoint(
+                                        transport,
+                                        instance.ip(),
+                                        instance.port(),
+                                        remote.text("exportPath", "")))
+                .toList();
+    }
+
+    /**
+     * Returns the addresses that the publisher names for clients, such as those of a gateway.
+     * Source: McpServerOperationService of Nacos 3.0.3.
+     */
+    private static List<JsonObject> frontends(McpService.Detail detail, JsonObject remote) {
+        List<JsonObject> endpoints = new ArrayList<>();
+        for (JsonObject config : remote.objects("frontEndpointConfigList")) {
+            switch (config.text("endpointType", "").toUpperCase(Locale.ROOT)) {
+                case "DIRECT" -> endpoints.add(directFrontend(config));
+                case "REF" -> {
+                    if (config.members().get("endpointData") instanceof JsonObject service) {
+                        detail.instances()
+                                .apply(McpDocuments.service(detail.namespace(), service))
+                                .forEach(
+                                        one ->
+                                                endpoints.add(
+                                                        frontend(config, one.ip(), one.port())));
+                    }
+                }
+                default -> endpoints.addAll(backends(detail, remote));
+            }
+        }
+        return endpoints;
+    }
+
+    private static JsonObject directFrontend(JsonObject config) {
+        String address = config.scalar("endpointData").orElse("");
+        int colon = address.lastIndexOf(':');
+        if (address.matches("(\\[.*]|[^:]+):[0-9]{1,5}")) {
+            return frontend(
+                    config,
+                    address.substring(0, colon),
+                    Integer.parseInt(address.substring(colon + 1)));
+        }
+        return frontend(
+                config,
+                address,
+                config.text("protocol", "http").equalsIgnoreCase("http") ? HTTP_PORT : HTTPS_PORT);
+    }
+
+    private static JsonObject frontend(JsonObject config, String address, int port) {
+        Map<String, @Nullable Object> members =
+                new LinkedHashMap<>(
+                        endpoint(
+                                        config.text("protocol", "http"),
+                                        address,
+                                        port,
+                                        config.text("path", ""))
+                                .members());
+        Optional.ofNullable(config.members().get("headers"))
+                .ifPresent(headers -> members.put("headers", headers));
+        return new JsonObject(members);
+    }
+
+    private static JsonObject endpoint(String protocol, String address, int port, String path) {
+        Map<String, @Nullable Object> members = new LinkedHashMap<>();
+        members.put("protocol", protocol);
+        members.put("address", address);
+        members.put("port", new Json.NumberLiteral(Integer.toString(port)));
+        members.put("path", path);
+        return new JsonObject(members);
+    }
+}

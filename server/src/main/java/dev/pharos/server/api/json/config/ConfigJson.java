@@ -1,0 +1,341 @@
+package dev.pharos.server.api.json.config;
+
+import dev.pharos.core.config.Capacity;
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.service.Page;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** The JSON of configurations as Nacos 2.5.1 writes it (golden 20 and 22). */
+public final class ConfigJson {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSxxx").withZone(ZoneOffset.UTC);
+
+    private static final String RULE_VERSION = "1.0.0";
+
+    private ConfigJson() {}
+
+    /** Writes the members of a page. */
+    public static <T> void pageMembers(
+            JsonWriter json, Page<T> page, BiConsumer<JsonWriter, T> item) {
+        json.number("totalCount", page.total())
+                .number("pageNumber", page.number())
+                .number("pagesAvailable", page.pages())
+                .array("pageItems", page.items(), item);
+    }
+
+    /** Returns a configuration with all its members; {@code tenant} names its namespace. */
+    public static byte[] object(Configuration config, String tenant) {
+        return JsonWriter.object(json -> all(json, config, tenant));
+    }
+
+    /** Writes all members of a configuration. */
+    private static void all(JsonWriter json, Configuration config, String tenant) {
+        head(json, config, config.content().text(), config.content().md5())
+                .textOrNull("encryptedDataKey", config.content().encryptedKey())
+                .text("tenant", tenant)
+                .text("appName", config.metadata().app().orElse(""))
+                .textOrNull("type", config.content().type());
+        metadata(json, config);
+    }
+
+    /** Writes the metadata of a configuration. */
+    private static void metadata(JsonWriter json, Configuration config) {
+        ConfigMetadata metadata = config.metadata();
+        json.number("createTime", config.created().atMillis())
+                .number("modifyTime", config.modified().atMillis())
+                .textOrNull("createUser", orNull(config.modified().author().user()))
+                .text("createIp", config.modified().author().ip())
+                .textOrNull("desc", metadata.desc().orElse(null))
+                .textOrNull("use", metadata.use().orElse(null))
+                .textOrNull("effect", metadata.effect().orElse(null))
+                .textOrNull("schema", metadata.schema().orElse(null))
+                .textOrNull(
+                        "configTags",
+                        metadata.tags().map(tags -> String.join(",", tags)).orElse(null));
+    }
+
+    public static void metadataWithType(JsonWriter json, Configuration config) {
+        json.textOrNull("type", config.content().type());
+        metadata(json, config);
+    }
+
+    /** Writes a search result for a client that does not want contents. */
+    public static void searchResultWithoutContent(JsonWriter json, Configuration config) {
+        json.text("id", Long.toString(config.id()))
+                .text("dataId", config.key().dataId())
+                .text("group", config.key().group())
+                .number("contentLength", config.content().text().length())
+                .text("tenant", tenant(config.key().namespace()))
+                .text("appName", config.metadata().app().orElse(""))
+                .textOrNull("type", config.content().type());
+    }
+
+    /**
+     * Writes a search result. Each kind of search reads other columns in Nacos, and leaves other
+     * members null.
+     */
+    public static void searchResult(
+            JsonWriter json, Configuration config, boolean like, boolean byTag) {
+        head(json, config, config.content().text(), null)
+                .textOrNull(
+                        "encryptedDataKey", like && !byTag ? config.content().encryptedKey() : null)
+                .text("tenant", tenant(config.key().namespace()))
+                .text("appName", config.metadata().app().orElse(""))
+                .textOrNull("type", byTag && !like ? null : config.content().type());
+    }
+
+    /** Writes an entry in the list of a namespace. */
+    public static void listed(JsonWriter json, Configuration config) {
+        json.text("id", "0")
+                .text("dataId", config.key().dataId())
+                .text("group", config.key().group())
+                .nullMember("content")
+                .nullMember("md5")
+                .nullMember("encryptedDataKey")
+                .text("tenant", tenant(config.key().namespace()))
+                .text("appName", config.metadata().app().orElse(""))
+                .textOrNull("type", config.content().type())
+                .number("lastModified", config.modified().atMillis());
+    }
+
+    /** Writes a beta release. */
+    public static void beta(JsonWriter json, ConfigKey key, GrayRelease gray, String ips) {
+        json.text("id", Long.toString(gray.id()))
+                .text("dataId", key.dataId())
+                .text("group", key.group())
+                .textOrNull("content", gray.content().text())
+                .textOrNull("md5", gray.content().md5())
+                .textOrNull("encryptedDataKey", orNull(gray.content().encryptedKey()))
+                .text("tenant", tenant(key.namespace()))
+                .text("appName", gray.app())
+                .nullMember("type")
+                .text("betaIps", ips);
+    }
+
+    /** Writes a history row with its content. */
+    public static void historyRow(JsonWriter json, HistoryRow.RowWithBody withBody) {
+        historyRow(
+                json,
+                withBody.row(),
+                withBody.body().metadata(),
+                Optional.of(withBody.body().content()));
+    }
+
+    /** Writes a history row without content, as lists show it. */
+    public static void historyRow(JsonWriter json, HistoryRow row) {
+        historyRow(json, row, row.metadata(), Optional.empty());
+    }
+
+    /**
+     * Writes a history row as a change: the content of an insertion is the new one, and that of an
+     * update or removal the former one.
+     */
+    public static void change(JsonWriter json, HistoryRow.RowWithBody withBody) {
+        HistoryRow row = withBody.row();
+        boolean isNew = row.operation() == HistoryRow.Operation.INSERT;
+        json.number("id", row.number())
+                .number("lastId", -1)
+                .text("dataId", row.key().dataId())
+                .text("group", row.key().group())
+                .text("tenant", tenant(row.key().namespace()))
+                .text("opType", row.operation().letter())
+                .text("publishType", row.gray().isPresent() ? "gray" : "formal")
+                .text("grayName", row.gray().map(GrayRelease.Rule::name).orElse(""))
+                .text("appName", withBody.body().metadata().app().orElse(""))
+                .text("srcIp", row.changed().author().ip())
+                .text("srcUser", row.changed().author().user());
+        version(json, "original", "originalExtInfo", isNew ? null : withBody);
+        version(json, "updated", "updateExtInfo", isNew ? withBody : null);
+        json.text("createdTime", time(row.published().atMillis()))
+                .text("lastModifiedTime", time(row.changed().atMillis()));
+    }
+
+    private static void version(
+            JsonWriter json,
+            String prefix,
+            String extInfoName,
+            HistoryRow.@Nullable RowWithBody withBody) {
+        ConfigContent content = withBody == null ? null : withBody.body().content();
+        json.textOrNull(prefix + "Md5", content == null ? null : content.md5())
+                .textOrNull(prefix + "Content", content == null ? null : content.text())
+                .textOrNull(
+                        prefix + "EncryptedDataKey",
+                        content == null ? null : content.encryptedKey())
+                .textOrNull(
+                        extInfoName,
+                        withBody == null
+                                ? null
+                                : extInfo(withBody.row(), withBody.body().metadata()));
+    }
+
+    /**
+     * Pads the operation to ten characters, as clients know it from a fixed-width column of Nacos.
+     */
+    private static void historyRow(
+            JsonWriter json,
+            HistoryRow row,
+            ConfigMetadata metadata,
+            Optional<ConfigContent> content) {
+        json.text("id", Long.toString(row.number()))
+                .number("lastId", -1)
+                .text("dataId", row.key().dataId())
+                .text("group", row.key().group())
+                .text("tenant", tenant(row.key().namespace()))
+                .text("appName", metadata.app().orElse(""))
+                .textOrNull("md5", content.map(ConfigContent::md5).orElse(null))
+                .textOrNull("content", content.map(ConfigContent::text).orElse(null))
+                .text("srcIp", row.changed().author().ip())
+                .textOrNull("srcUser", user(row))
+                .text("opType", "%-10s".formatted(row.operation().letter()))
+                .text("publishType", row.gray().isPresent() ? "gray" : "formal")
+                .text("grayName", row.gray().map(GrayRelease.Rule::name).orElse(""))
+                .text("extInfo", extInfo(row, metadata))
+                .text("createdTime", time(row.published().atMillis()))
+                .text("lastModifiedTime", time(row.changed().atMillis()))
+                .textOrNull(
+                        "encryptedDataKey", content.map(ConfigContent::encryptedKey).orElse(null));
+    }
+
+    /**
+     * Unknown users of gray releases are an empty text (golden 41-config-v2/h-get), others null.
+     */
+    private static @Nullable String user(HistoryRow row) {
+        String user = row.changed().author().user();
+        return row.gray().isPresent() ? user : orNull(user);
+    }
+
+    /** Returns further metadata of a history row, as JSON in a string. */
+    public static String extInfo(HistoryRow row, ConfigMetadata metadata) {
+        byte[] json =
+                JsonWriter.object(
+                        members -> {
+                            if (row.gray().isPresent()) {
+                                gray(members, row.gray().get());
+                                return;
+                            }
+                            members.textOrNull("type", row.type());
+                            Optional<String> user =
+                                    Optional.ofNullable(orNull(row.published().author().user()));
+                            user.ifPresent(name -> members.text("src_user", name));
+                            metadata.tags()
+                                    .ifPresent(
+                                            tags ->
+                                                    members.text(
+                                                            "config_tags", String.join(",", tags)));
+                            metadata.desc().ifPresent(text -> members.text("c_desc", text));
+                            metadata.use().ifPresent(text -> members.text("c_use", text));
+                            metadata.effect().ifPresent(text -> members.textOrNull("effect", text));
+                            metadata.schema().ifPresent(text -> members.text("c_schema", text));
+                        });
+        return new String(json, StandardCharsets.UTF_8);
+    }
+
+    /** Writes the limits of a group or namespace, and how many configurations it has. */
+    public static JsonWriter capacity(JsonWriter json, Capacity capacity, long usage) {
+        return json.text("id", "0")
+                .number("quota", capacity.quota())
+                .number("usage", usage)
+                .number("maxSize", capacity.contentMax())
+                .number("maxAggrCount", capacity.aggregatesMax())
+                .number("maxAggrSize", capacity.aggregateMax())
+                .nullMember("gmtCreate")
+                .nullMember("gmtModified");
+    }
+
+    private static void gray(JsonWriter members, GrayRelease.Rule rule) {
+        members.text("gray_name", rule.name())
+                .text(
+                        "gray_rule",
+                        new String(
+                                JsonWriter.object(
+                                        json ->
+                                                json.text("type", kind(rule))
+                                                        .text("expr", expression(rule))
+                                                        .text("version", RULE_VERSION)
+                                                        .text(
+                                                                "priority",
+                                                                Integer.toString(rule.priority()))),
+                                StandardCharsets.UTF_8));
+    }
+
+    /** Returns the rule of a gray release, as JSON in a string. */
+    public static String rule(GrayRelease.Rule rule) {
+        return new String(
+                JsonWriter.object(
+                        json ->
+                                json.text("type", kind(rule))
+                                        .text("version", RULE_VERSION)
+                                        .text("expr", expression(rule))
+                                        .number("priority", rule.priority())),
+                StandardCharsets.UTF_8);
+    }
+
+    private static String kind(GrayRelease.Rule rule) {
+        return switch (rule) {
+            case GrayRelease.AddressRule _ -> "beta";
+            case GrayRelease.TagRule _ -> "tag";
+        };
+    }
+
+    private static String expression(GrayRelease.Rule rule) {
+        return switch (rule) {
+            case GrayRelease.AddressRule addresses -> addresses.ips();
+            case GrayRelease.TagRule tag -> tag.tag();
+        };
+    }
+
+    private static JsonWriter head(
+            JsonWriter json, Configuration config, String content, @Nullable String md5) {
+        return json.text("id", Long.toString(config.id()))
+                .text("dataId", config.key().dataId())
+                .text("group", config.key().group())
+                .textOrNull("content", content)
+                .textOrNull("md5", md5);
+    }
+
+    /**
+     * Returns the id of a namespace as configuration responses of Nacos up to 2.x write it: empty
+     * for the public one.
+     */
+    public static String tenant(Namespace namespace) {
+        return namespace.isPublic() ? "" : namespace.id();
+    }
+
+    /**
+     * Returns the text {@code dataId+group+namespace} that stands for a configuration in lists of
+     * listeners.
+     *
+     * @param withPublic whether the public namespace is written too
+     */
+    public static String groupKey(ConfigKey key, boolean withPublic) {
+        String text = escape(key.dataId()) + "+" + escape(key.group());
+        return key.namespace().isPublic() && !withPublic
+                ? text
+                : text + "+" + escape(key.namespace().id());
+    }
+
+    private static String escape(String part) {
+        return part.replace("%", "%25").replace("+", "%2B");
+    }
+
+    private static String time(long millis) {
+        return TIME.format(Instant.ofEpochMilli(millis));
+    }
+
+    private static @Nullable String orNull(String text) {
+        return text.isEmpty() ? null : text;
+    }
+}

@@ -1,0 +1,118 @@
+package dev.pharos.server.api.json.naming;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.core.naming.InstanceFilter;
+import dev.pharos.core.naming.ServiceView;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.spi.client.EncodedValue;
+import dev.pharos.server.spi.client.ServiceList;
+import java.util.Arrays;
+import java.util.function.Consumer;
+
+/**
+ * JSON of a service with its instances, as subscribers receive it. All but the timestamp, which
+ * differs in each response, is encoded once for each protocol and filter, and shared; so the
+ * timestamp comes first.
+ *
+ * <p>{@code clusters} is echoed byte for byte, since clients find the service in their cache by it.
+ * Source: Nacos 2.5.1.
+ */
+public final class ServiceJson {
+    /** How long clients may cache a list. Unit: milliseconds. */
+    public static final long CACHE_MILLIS = 10_000;
+
+    private enum Protocol {
+        HTTP,
+        GRPC,
+        UDP
+    }
+
+    private record Variant(Protocol protocol, String clusters, boolean healthyOnly) {}
+
+    private ServiceJson() {}
+
+    /** Returns the response of {@code instance/list}, where the name includes the group. */
+    public static byte[] http(ServiceList list, String clusters, boolean healthyOnly) {
+        return stamped(list, new Variant(Protocol.HTTP, clusters, healthyOnly));
+    }
+
+    /**
+     * Returns the document in a UDP push: as over HTTP, but without {@code groupName} (golden
+     * 15/push-u1).
+     */
+    public static byte[] udp(ServiceList list, String clusters) {
+        return stamped(list, new Variant(Protocol.UDP, clusters, false));
+    }
+
+    /**
+     * Returns the beginning of a gRPC message that ends with {@link #grpcEnd}.
+     *
+     * @param members writes the members of the message beside the service
+     */
+    public static byte[] grpcOpening(ServiceList list, Consumer<JsonWriter> members) {
+        byte[] message = JsonWriter.object(members);
+        byte[] service = (",\"serviceInfo\":" + opening(list)).getBytes(UTF_8);
+        return joined(message, message.length - 1, service, 0);
+    }
+
+    /**
+     * Returns the end of a gRPC message with a service, whose name is without the group. Shared:
+     * never changed.
+     */
+    public static byte[] grpcEnd(
+            EncodedValue<ServiceView> view, String clusters, boolean healthyOnly) {
+        return view.encoded(
+                new Variant(Protocol.GRPC, clusters, healthyOnly),
+                value -> {
+                    byte[] service =
+                            members(value, new Variant(Protocol.GRPC, clusters, healthyOnly));
+                    byte[] end = Arrays.copyOfRange(service, 1, service.length + 1);
+                    end[end.length - 1] = '}';
+                    return end;
+                });
+    }
+
+    private static byte[] stamped(ServiceList list, Variant variant) {
+        byte[] service = list.view().encoded(variant, value -> members(value, variant));
+        byte[] opening = opening(list).getBytes(UTF_8);
+        return joined(opening, opening.length, service, 1);
+    }
+
+    private static String opening(ServiceList list) {
+        return "{\"lastRefTime\":" + list.stamp() + ",";
+    }
+
+    /** Joins the first {@code length} bytes of one array and the other array from an index on. */
+    private static byte[] joined(byte[] one, int length, byte[] other, int from) {
+        byte[] both = Arrays.copyOf(one, length + other.length - from);
+        System.arraycopy(other, from, both, length, other.length - from);
+        return both;
+    }
+
+    private static byte[] members(ServiceView view, Variant variant) {
+        return JsonWriter.object(json -> members(json, view, variant));
+    }
+
+    private static void members(JsonWriter json, ServiceView view, Variant variant) {
+        boolean grpc = variant.protocol() == Protocol.GRPC;
+        InstanceFilter.Selected selected =
+                new InstanceFilter(variant.clusters(), variant.healthyOnly()).of(view);
+        json.text("name", grpc ? view.name().name() : view.name().grouped())
+                .text("groupName", variant.protocol() == Protocol.UDP ? null : view.name().group())
+                .text("clusters", variant.clusters())
+                .number("cacheMillis", CACHE_MILLIS)
+                .array(
+                        "hosts",
+                        selected.instances(),
+                        (hosts, instance) ->
+                                hosts.element(
+                                        host -> InstanceJson.members(host, view.name(), instance)))
+                .text("checksum", "")
+                .flag("allIPs", false);
+        if (grpc) {
+            json.flag("allIps", false);
+        }
+        json.flag("reachProtectionThreshold", selected.isProtected()).flag("valid", true);
+    }
+}

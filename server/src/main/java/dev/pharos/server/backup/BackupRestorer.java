@@ -1,0 +1,120 @@
+package dev.pharos.server.backup;
+
+import dev.pharos.server.cluster.raft.InitialState;
+import dev.pharos.server.cluster.raft.snapshot.BackupFile;
+import dev.pharos.server.cluster.raft.snapshot.NodeSnapshotSource;
+import dev.pharos.server.cluster.raft.snapshot.StateSnapshotFile;
+import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.storage.RestorePolicy;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Restores a backup into the data folder of a stopped node. Everything is written and checked in a
+ * subfolder before existing data is touched, and no node starts on the folder before the restore is
+ * complete.
+ */
+public final class BackupRestorer {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
+    private static final String ASIDE = "before-restore-";
+
+    /**
+     * Entries that are not moved aside: the lock, the log files, the choice of the store and the
+     * restore's own folder.
+     */
+    private static final List<String> STAYING =
+            List.of("pharos.lock", "logs", DataFolder.STORE, DataFolder.RESTORING);
+
+    private BackupRestorer() {}
+
+    /**
+     * Restores the backup as initial state of a new Raft group with this node as only member.
+     *
+     * @param force whether existing data is moved into a subfolder
+     * @param policy for a database that the node then starts with
+     * @return that subfolder, if there was data
+     * @throws IOException when the backup cannot be restored
+     */
+    public static Optional<Path> restoreTo(
+            DataFolder folder, Path backup, boolean force, RestorePolicy policy)
+            throws IOException {
+        if (folder.hasData() && !force) {
+            throw new IOException(
+                    folder.path()
+                            + " contains data already (expected: an empty folder; --force moves the"
+                            + " existing data aside)");
+        }
+        Path fresh = folder.path().resolve(DataFolder.RESTORING);
+        FileUtils.delete(fresh);
+        Files.createDirectory(fresh);
+        String id = DataFolder.newId(new SecureRandom());
+        InitialState.write(
+                fresh.resolve(folder.log().getFileName()),
+                id,
+                into -> {
+                    List<String> files = BackupFile.unpack(backup, into).files();
+                    if (policy == RestorePolicy.KEEP) {
+                        dropUsers(into);
+                    }
+                    NodeSnapshotSource.countContents(into);
+                    return files;
+                });
+        FileUtils.sync(fresh);
+        FileUtils.sync(folder.path());
+        Optional<Path> aside = moveAside(folder.path());
+        Files.move(fresh.resolve(folder.log().getFileName()), folder.log());
+        folder.setNodeId(id);
+        new PendingRestore(folder.path(), policy, backup.toAbsolutePath().toString()).write();
+        FileUtils.delete(fresh);
+        FileUtils.sync(folder.path());
+        return aside;
+    }
+
+    /**
+     * Removes the users and permissions from an unpacked backup. The node then takes the accounts
+     * from the kept database, so a removed user or a replaced password is not valid again at any
+     * time.
+     */
+    private static void dropUsers(Path unpacked) throws IOException {
+        Path state = unpacked.resolve(StateSnapshotFile.NAME);
+        Path whole = Files.move(state, unpacked.resolve(StateSnapshotFile.NAME + ".whole"));
+        new StateSnapshotFile(whole).copyWithoutUsers(state);
+        FileUtils.sync(state);
+        Files.delete(whole);
+    }
+
+    private static Optional<Path> moveAside(Path folder) throws IOException {
+        List<Path> old = contents(folder).stream().filter(BackupRestorer::isData).toList();
+        if (old.isEmpty()) {
+            return Optional.empty();
+        }
+        Path aside = folder.resolve(ASIDE + TIME.format(LocalDateTime.now(ZoneId.systemDefault())));
+        Files.createDirectory(aside);
+        for (Path each : old) {
+            Files.move(each, aside.resolve(each.getFileName()));
+        }
+        FileUtils.sync(aside);
+        FileUtils.sync(folder);
+        return Optional.of(aside);
+    }
+
+    private static boolean isData(Path entry) {
+        String name = entry.getFileName().toString();
+        return !STAYING.contains(name) && !name.startsWith(ASIDE);
+    }
+
+    private static List<Path> contents(Path folder) throws IOException {
+        try (Stream<Path> inside = Files.list(folder)) {
+            return inside.sorted().toList();
+        }
+    }
+}

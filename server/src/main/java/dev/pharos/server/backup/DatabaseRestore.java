@@ -1,0 +1,106 @@
+package dev.pharos.server.backup;
+
+import dev.pharos.core.access.AccessView;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.server.service.account.AccountRestore;
+import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
+import dev.pharos.server.spi.store.NacosAccounts;
+import dev.pharos.server.storage.RestorePolicy;
+import dev.pharos.server.storage.commandlog.MysqlLog;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongFunction;
+
+/**
+ * Completes a restore in the database, at the first start after it. Thread: one at a time; blocks.
+ */
+public final class DatabaseRestore implements AutoCloseable {
+    private static final int LOCK_ATTEMPTS_MAX = 100;
+    private static final Duration LOCK_PAUSE = Duration.ofMillis(200);
+
+    private final PendingRestore pending;
+    private final MysqlLog configs;
+    private final Optional<NacosAccounts.Exchange> accountTables;
+
+    /**
+     * Locks the accounts unless the database keeps them. Order: before the node's log starts, or
+     * nodes that join would take the accounts over as they are.
+     */
+    public DatabaseRestore(PendingRestore pending, MysqlLog configs, NacosAccounts accounts)
+            throws IOException {
+        this.pending = pending;
+        this.configs = configs;
+        this.accountTables =
+                pending.policy() != RestorePolicy.KEEP
+                        ? Optional.of(lock(accounts))
+                        : Optional.empty();
+    }
+
+    private static NacosAccounts.Exchange lock(NacosAccounts accounts) throws IOException {
+        for (int attempt = 0; attempt < LOCK_ATTEMPTS_MAX; attempt++) {
+            Optional<NacosAccounts.Exchange> tables;
+            try {
+                tables = accounts.open();
+            } catch (IOException e) {
+                throw new IOException(
+                        "the restored backup must be written into the database first: "
+                                + e.getMessage(),
+                        e);
+            }
+            if (tables.isPresent()) {
+                return tables.get();
+            }
+            LockSupport.parkNanos(LOCK_PAUSE.toNanos());
+        }
+        throw new IOException(
+                "another node uses the accounts in the database, so nothing was restored yet"
+                        + " (expected: stop all other nodes, and start this one first)");
+    }
+
+    /**
+     * Writes a backup as the policy says.
+     *
+     * @param bodies returns the body of a history row in the backup
+     */
+    public void write(StateSnapshot backup, LongFunction<Optional<HistoryRow.Body>> bodies)
+            throws IOException {
+        if (pending.policy() == RestorePolicy.STOP) {
+            requireSameAccounts(backup.access());
+        }
+        if (pending.policy() != RestorePolicy.KEEP) {
+            configs.recovery()
+                    .restore(backup.configs(), bodies, pending.policy(), pending.remedy());
+            if (pending.policy() == RestorePolicy.REPLACE) {
+                AccountRestore.write(accountTables.orElseThrow(), backup.access());
+            }
+            pending.complete();
+        } else if (configs.recovery().keep()) {
+            pending.complete();
+        }
+        configs.keepCopy();
+    }
+
+    /**
+     * Refuses the start if the backup would bring back accounts that the database has removed or
+     * changed.
+     */
+    private void requireSameAccounts(AccessView backup) throws IOException {
+        long revived = AccountRestore.countRevived(accountTables.orElseThrow(), backup);
+        if (revived > 0) {
+            throw new IOException(
+                    "the data folder was restored from a backup with "
+                            + revived
+                            + " users, passwords, roles or permissions that the database does not"
+                            + " have (expected: "
+                            + pending.remedy()
+                            + ")");
+        }
+    }
+
+    @Override
+    public void close() {
+        accountTables.ifPresent(NacosAccounts.Exchange::close);
+    }
+}

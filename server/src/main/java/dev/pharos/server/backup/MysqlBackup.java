@@ -1,0 +1,166 @@
+package dev.pharos.server.backup;
+
+import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.review.ReviewState;
+import dev.pharos.core.review.ReviewView;
+import dev.pharos.server.cluster.codec.Subjects;
+import dev.pharos.server.cluster.raft.history.HistoryFiles;
+import dev.pharos.server.cluster.raft.snapshot.BackupFile;
+import dev.pharos.server.cluster.raft.snapshot.NodeSnapshotSource;
+import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.spi.log.BackupSource;
+import dev.pharos.server.spi.log.CommandLog;
+import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
+import dev.pharos.server.state.StateMachines;
+import dev.pharos.server.storage.tables.MysqlHistoryStore;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/**
+ * Makes backups of a node with its configurations in MySQL. They have the form of all other
+ * backups, so a node with any storage can be restored from them.
+ */
+public record MysqlBackup(
+        NodeRuntime runtime,
+        CommandLog log,
+        StateMachines state,
+        MysqlHistoryStore historyStore,
+        Subjects subjects)
+        implements BackupSource {
+    private static final long HISTORY_FILE_BYTES = 16 << 20;
+    private static final int ATTEMPTS_MAX = 200;
+    private static final Duration ATTEMPT_PAUSE = Duration.ofMillis(50);
+
+    @Override
+    public CompletionStage<Backup> take() {
+        return CompletableFuture.supplyAsync(() -> write(settledSnapshot()), runtime.tasks());
+    }
+
+    /** While a request is being published, only the database knows whether it has been. */
+    private StateSnapshot settledSnapshot() {
+        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+            ReviewView before = state.of(ReviewState.SUBJECT).view();
+            StateSnapshot snapshot =
+                    StageFailures.await(log.barrier().thenCompose(_ -> state.snapshot()));
+            if (before.publication().isEmpty()
+                    && before.counters().publication()
+                            == snapshot.of(ReviewState.SUBJECT).counters().publication()) {
+                return snapshot;
+            }
+            LockSupport.parkNanos(ATTEMPT_PAUSE.toNanos());
+        }
+        throw new FaultException(
+                new Fault.Unavailable(
+                        "no backup: change requests are being published", "try again"));
+    }
+
+    private Backup write(StateSnapshot snapshot) {
+        try {
+            Path folder = Files.createTempDirectory("pharos-backup");
+            Closeable temporary = () -> FileUtils.delete(folder);
+            try {
+                return write(snapshot, folder, temporary);
+            } catch (IOException | RuntimeException e) {
+                temporary.close();
+                throw e;
+            }
+        } catch (IOException e) {
+            throw new FaultException(
+                    new Fault.Unavailable("no backup: " + e.getMessage(), "see the log file"));
+        }
+    }
+
+    private Backup write(StateSnapshot snapshot, Path folder, Closeable temporary)
+            throws IOException {
+        Path files = Files.createDirectory(folder.resolve("files"));
+        Path bodies = Files.createDirectory(folder.resolve("history"));
+        try (HistoryFiles history = HistoryFiles.open(bodies, HISTORY_FILE_BYTES)) {
+            StateSnapshot whole =
+                    new StateSnapshot(
+                            withHistory(snapshot.configs(), history),
+                            snapshot.services(),
+                            snapshot.views(),
+                            snapshot.level());
+            List<String> names =
+                    new NodeSnapshotSource(state, history, subjects).write(files, whole);
+            long revision = snapshot.configs().counters().revision();
+            return new BackupFile(files, names, revision, runtime.millis(), temporary);
+        }
+    }
+
+    /**
+     * Copies the bodies of the history out of the database. Rows are numbered anew: a data folder
+     * has a file for each series without gaps, and the ids of a database have many.
+     */
+    private ConfigState.Snapshot withHistory(ConfigState.Snapshot configs, HistoryFiles history) {
+        Map<Long, HistoryRow> rows = new HashMap<>();
+        configs.history().forEach(row -> rows.put(row.number(), row));
+        Map<Long, HistoryRow> copied = new HashMap<>();
+        long first = rows.keySet().stream().mapToLong(Long::longValue).min().orElse(0);
+        historyStore.forEach(
+                first,
+                (number, body) -> {
+                    HistoryRow row = rows.get(number);
+                    if (row != null) {
+                        HistoryRow next = numbered(row, copied.size() + 1L, body);
+                        history.save(
+                                new ConfigState.HistoryChange(
+                                        List.of(new HistoryRow.RowWithBody(next, body)),
+                                        List.of()));
+                        copied.put(number, next);
+                    }
+                });
+        return new ConfigState.Snapshot(
+                new ConfigState.Snapshot.Counters(
+                        configs.counters().revision(), lastId(configs), copied.size()),
+                configs.views(),
+                configs.history().stream()
+                        .filter(row -> copied.containsKey(row.number()))
+                        .map(row -> copied.getOrDefault(row.number(), row))
+                        .toList(),
+                configs.namespaces(),
+                configs.capacities());
+    }
+
+    private static HistoryRow numbered(HistoryRow row, long number, HistoryRow.Body body) {
+        return new HistoryRow(
+                number,
+                row.key(),
+                row.operation(),
+                body.content().md5(),
+                row.type(),
+                body.size(),
+                row.metadata(),
+                row.gray(),
+                row.published(),
+                row.changed());
+    }
+
+    /** Returns the largest id, after which a data folder continues. */
+    private static long lastId(ConfigState.Snapshot configs) {
+        return configs.views().stream().flatMap(MysqlBackup::ids).reduce(0L, Math::max);
+    }
+
+    private static Stream<Long> ids(ConfigView view) {
+        return Stream.concat(
+                view.formal().stream().map(one -> one.id()),
+                view.grays().stream().map(GrayRelease::id));
+    }
+}

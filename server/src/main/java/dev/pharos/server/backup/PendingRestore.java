@@ -1,0 +1,80 @@
+package dev.pharos.server.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.server.files.AtomicFile;
+import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.storage.RestorePolicy;
+import dev.pharos.server.text.ShellWords;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * A restore whose configurations are in the data folder only. The next start completes it, because
+ * only a start knows for certain whether the node has a database.
+ *
+ * @param backup the file that was restored, for messages
+ */
+public record PendingRestore(Path folder, RestorePolicy policy, String backup) {
+    private static final String NAME = "restored";
+
+    /** Returns the restore that a data folder waits for, if any. */
+    public static Optional<PendingRestore> read(Path folder) throws IOException {
+        Path file = folder.resolve(NAME);
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        String[] words = new String(Files.readAllBytes(file), UTF_8).strip().split(" ", 2);
+        RestorePolicy policy =
+                Arrays.stream(RestorePolicy.values())
+                        .filter(one -> one.name().equals(words[0]))
+                        .findFirst()
+                        .orElse(RestorePolicy.STOP);
+        return Optional.of(new PendingRestore(folder, policy, words[words.length - 1]));
+    }
+
+    /** Durable on return. */
+    public void write() throws IOException {
+        AtomicFile.write(folder, NAME, policy + " " + backup);
+    }
+
+    /** Durable on return, so that no later start repeats the restore. */
+    public void complete() throws IOException {
+        Files.deleteIfExists(folder.resolve(NAME));
+        FileUtils.sync(folder);
+    }
+
+    /**
+     * Completes the restore for a node that has no database. Fails: if the restore has left out the
+     * accounts, because the node would start without users.
+     */
+    public void completeWithoutDatabase() throws IOException {
+        if (policy == RestorePolicy.KEEP) {
+            throw new IOException(
+                    "the data folder was restored with --keep-database, so the node takes its"
+                            + " accounts from the database. But the settings name no database. Add"
+                            + " the database settings, or run `"
+                            + forcedCommand()
+                            + "` to restore the accounts from the backup");
+        }
+        complete();
+    }
+
+    private String forcedCommand() {
+        return "pharos restore %s --data %s --force"
+                .formatted(ShellWords.quoted(backup), ShellWords.quoted(folder.toString()));
+    }
+
+    /** Returns the commands that settle a difference between backup and database. */
+    String remedy() {
+        String command = forcedCommand();
+        return "to replace the configurations and accounts in the database, run `"
+                + command
+                + "` and start the node; to keep them, run `"
+                + command
+                + " --keep-database`";
+    }
+}

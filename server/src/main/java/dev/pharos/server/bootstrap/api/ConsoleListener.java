@@ -1,0 +1,56 @@
+package dev.pharos.server.bootstrap.api;
+
+import dev.pharos.server.api.http.HttpServer;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.tls.TlsPort;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens the second HTTP port, which Nacos 3 has for web consoles. */
+public final class ConsoleListener {
+    private static final Logger LOG = LoggerFactory.getLogger(ConsoleListener.class);
+
+    private ConsoleListener() {}
+
+    /**
+     * Starts a server on the port for consoles; empty if there is no such port. A port that is
+     * taken is a finding and no failure: the sample file of Nacos sets 8080 for every node, and
+     * several nodes may share a machine.
+     */
+    public static Optional<HttpServer> start(
+            Settings settings,
+            Supplier<HttpServer> servers,
+            Optional<TlsPort> tls,
+            Findings findings) {
+        int port = settings.of(SettingKeys.CONSOLE_PORT);
+        if (port == 0) {
+            return Optional.empty();
+        }
+        HttpServer server = servers.get();
+        String address = settings.of(SettingKeys.LISTEN_ADDRESS);
+        try {
+            server.start(
+                    address.isEmpty()
+                            ? new InetSocketAddress(port)
+                            : new InetSocketAddress(address, port),
+                    SettingKeys.CONSOLE_PORT.toString(),
+                    tls);
+            LOG.info("console API listens port={}", port);
+            return Optional.of(server);
+        } catch (IOException refused) {
+            LOG.warn("console port is not open port={} reason=\"{}\"", port, refused.getMessage());
+            findings.report(
+                    FindingKind.CONSOLE_PORT.at(
+                            SettingKeys.CONSOLE_PORT + "=" + port,
+                            String.valueOf(refused.getMessage())));
+            return Optional.empty();
+        }
+    }
+}

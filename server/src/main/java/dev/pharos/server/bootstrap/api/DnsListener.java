@@ -1,0 +1,97 @@
+package dev.pharos.server.bootstrap.api;
+
+import dev.pharos.core.model.CommaList;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.api.dns.DnsServer;
+import dev.pharos.server.api.dns.DnsSettings;
+import dev.pharos.server.api.dns.ServiceIndex;
+import dev.pharos.server.api.dns.Zone;
+import dev.pharos.server.api.net.EventLoops;
+import dev.pharos.server.bootstrap.ports.ListenPorts;
+import dev.pharos.server.bootstrap.services.NodeInfo;
+import dev.pharos.server.metrics.DnsMeter;
+import dev.pharos.server.service.config.NamespaceService;
+import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.FindingWatch;
+import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.spi.log.CatchUpStatus;
+import dev.pharos.server.state.NamingStateMachine;
+import java.io.IOException;
+import java.util.List;
+
+/** Opens the port of DNS. A class of its own, so that a node without DNS loads nothing of it. */
+public final class DnsListener {
+    private static final int LASTING_CHECKS = 2;
+
+    private DnsListener() {}
+
+    /** Starts the server, and returns what stops it. */
+    public static Runnable start(
+            NodeRuntime runtime,
+            NodeInfo info,
+            NamingStateMachine naming,
+            NamespaceService namespaces,
+            EventLoops loops,
+            DnsMeter meter)
+            throws IOException, SettingException {
+        DnsServer.Port port =
+                new DnsServer.Port(
+                        ListenPorts.dnsSocket(info.settings()), SettingKeys.DNS_PORT.toString());
+        DnsSettings settings = zoneSettings(info.settings(), info.endpoints().host());
+        ServiceIndex index = new ServiceIndex(settings, info.findings());
+        naming.watchServices(index::set).toCompletableFuture().join();
+        // A drained node still has all data, and DNS clients cannot be moved, so it answers them.
+        CatchUpStatus status =
+                CatchUpStatus.of(
+                        () ->
+                                info.readiness()
+                                        .outageReason()
+                                        .or(() -> naming.catchUpStatus().staleReason()),
+                        () -> naming.catchUpStatus().incompleteReason());
+        Zone zone = new Zone(settings, index, naming::find, status);
+        DnsServer server =
+                DnsServer.start(loops, port, DnsServer.Limits.standard(), zone, meter::record);
+        FindingWatch watch =
+                FindingWatch.start(
+                        runtime,
+                        info.findings(),
+                        LASTING_CHECKS,
+                        () -> unknownNamespaces(settings, namespaces, naming));
+        return () -> {
+            watch.close();
+            server.close();
+        };
+    }
+
+    /** Returns findings for namespaces that are neither created nor used, as after a typo. */
+    private static List<Finding> unknownNamespaces(
+            DnsSettings settings, NamespaceService namespaces, NamingStateMachine naming) {
+        try {
+            return settings.namespaces().stream()
+                    .filter(
+                            one ->
+                                    namespaces.findAny(one).isEmpty()
+                                            && naming.services(one).isEmpty())
+                    .map(one -> FindingKind.DNS_NAMESPACE_UNKNOWN.at(one.id()))
+                    .toList();
+        } catch (FaultException _) {
+            return List.of(); // the node is catching up
+        }
+    }
+
+    private static DnsSettings zoneSettings(Settings settings, String host) {
+        return new DnsSettings(
+                settings.of(SettingKeys.DNS_SUFFIX).replaceFirst("\\.$", ""),
+                CommaList.parse(settings.of(SettingKeys.DNS_NAMESPACES)).stream()
+                        .map(Namespace::ofId)
+                        .toList(),
+                settings.of(SettingKeys.DNS_DEFAULT_GROUP),
+                settings.of(SettingKeys.DNS_TTL),
+                host);
+    }
+}

@@ -1,0 +1,373 @@
+package dev.pharos.server.bootstrap.api;
+
+import dev.pharos.server.api.agent.AgentEndpoints;
+import dev.pharos.server.api.auth.AccountEndpoints;
+import dev.pharos.server.api.auth.AuditEndpoints;
+import dev.pharos.server.api.auth.HttpAuthenticator;
+import dev.pharos.server.api.auth.LoginEndpoints;
+import dev.pharos.server.api.config.CapacityEndpoints;
+import dev.pharos.server.api.config.ConfigBodies;
+import dev.pharos.server.api.config.ConfigContentEndpoints;
+import dev.pharos.server.api.config.ConfigOperatorEndpoints;
+import dev.pharos.server.api.config.ConfigReadEndpoints;
+import dev.pharos.server.api.config.ConfigWriteEndpoints;
+import dev.pharos.server.api.config.GrayListEndpoints;
+import dev.pharos.server.api.config.HistoryEndpoints;
+import dev.pharos.server.api.config.ListenerEndpoints;
+import dev.pharos.server.api.config.LongPolls;
+import dev.pharos.server.api.config.NamespaceEndpoints;
+import dev.pharos.server.api.config.NamespaceEndpointsV1;
+import dev.pharos.server.api.console.ConsoleFiles;
+import dev.pharos.server.api.endpoint.Api;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.LinearizableReads;
+import dev.pharos.server.api.endpoint.OpenApiEndpoint;
+import dev.pharos.server.api.endpoint.Operation;
+import dev.pharos.server.api.http.HttpCall;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.http.Route;
+import dev.pharos.server.api.http.Router;
+import dev.pharos.server.api.json.NacosVersion;
+import dev.pharos.server.api.json.config.NamespaceJson;
+import dev.pharos.server.api.mcp.McpEndpoints;
+import dev.pharos.server.api.naming.CatalogEndpoints;
+import dev.pharos.server.api.naming.ClientEndpoints;
+import dev.pharos.server.api.naming.DiscoveryEndpoints;
+import dev.pharos.server.api.naming.HeartbeatEndpoints;
+import dev.pharos.server.api.naming.InstanceReadEndpoints;
+import dev.pharos.server.api.naming.InstanceWriteEndpoints;
+import dev.pharos.server.api.naming.MetadataEndpoints;
+import dev.pharos.server.api.naming.NamingGate;
+import dev.pharos.server.api.naming.NamingOperatorEndpoints;
+import dev.pharos.server.api.naming.PrometheusEndpoints;
+import dev.pharos.server.api.naming.ServiceReadEndpoints;
+import dev.pharos.server.api.naming.ServiceWriteEndpoints;
+import dev.pharos.server.api.node.ActuatorEndpoints;
+import dev.pharos.server.api.node.BackupEndpoints;
+import dev.pharos.server.api.node.ClusterEndpoints;
+import dev.pharos.server.api.node.ConnectedClients;
+import dev.pharos.server.api.node.LoaderEndpoints;
+import dev.pharos.server.api.node.LogLevelEndpoints;
+import dev.pharos.server.api.node.MaintenanceEndpoints;
+import dev.pharos.server.api.node.NodeHealth;
+import dev.pharos.server.api.node.RaftEndpoints;
+import dev.pharos.server.api.node.RaftStateEndpoints;
+import dev.pharos.server.api.node.RemovalGate;
+import dev.pharos.server.api.node.ServerState;
+import dev.pharos.server.api.node.StateEndpoints;
+import dev.pharos.server.api.response.ConfigErrorResponder;
+import dev.pharos.server.api.response.Routers;
+import dev.pharos.server.api.rpc.RpcDispatcher;
+import dev.pharos.server.api.transfer.ConfigTransfers;
+import dev.pharos.server.api.transfer.TransferEndpoints;
+import dev.pharos.server.api.udp.UdpSubscriptions;
+import dev.pharos.server.bootstrap.Banner;
+import dev.pharos.server.bootstrap.services.AccountServices;
+import dev.pharos.server.bootstrap.services.NodeInfo;
+import dev.pharos.server.bootstrap.services.NodeServices;
+import dev.pharos.server.bootstrap.settings.AuthSettings;
+import dev.pharos.server.bootstrap.settings.DirectorySettings;
+import dev.pharos.server.logging.LogLevels;
+import dev.pharos.server.service.account.AccountService;
+import dev.pharos.server.service.config.ConfigImportService;
+import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.config.GrayListService;
+import dev.pharos.server.service.config.NamespaceService;
+import dev.pharos.server.service.naming.InstanceService;
+import dev.pharos.server.service.naming.NamingSettingsService;
+import dev.pharos.server.service.naming.ServiceCatalogService;
+import dev.pharos.server.settings.SettingKey;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.client.ClientDirectory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Creates all HTTP endpoints of a node, and the routers of its two HTTP ports. */
+public final class HttpApis {
+    /** APIs that the port for web consoles serves, besides the console's files and the actuator. */
+    private static final Set<Api> OF_CONSOLES =
+            Set.of(Api.AUTH_V1, Api.AUTH_V3, Api.CONSOLE_V1, Api.CONSOLE_V2, Api.CONSOLE_V3);
+
+    private final NodeRuntime runtime;
+    private final NodeServices services;
+    private final NodeInfo info;
+    private final Settings settings;
+    private final NodeHealth health;
+    private final HttpAuthenticator authenticator;
+    private final List<Operation> files =
+            Operation.of("Web console", new ConsoleFiles(new ConfigErrorResponder()));
+
+    /** Operations that are the same at both ports. */
+    private final List<Operation> common = new ArrayList<>();
+
+    /** Operations on services and configurations, which a removed node refuses. */
+    private final List<Operation> ofClients = new ArrayList<>();
+
+    private final List<Operation> operations = new ArrayList<>();
+
+    /**
+     * Creates the endpoints.
+     *
+     * @param payloads the gRPC API, whose clients the loader can move
+     * @param operatorToken of the owner of the data folder
+     */
+    public HttpApis(
+            ClientApis apis,
+            RpcDispatcher payloads,
+            Optional<HttpAuthenticator.Secret> operatorToken,
+            Webhooks webhooks,
+            Endpoints encryption) {
+        this.runtime = apis.runtime();
+        this.services = apis.services();
+        this.info = apis.info();
+        this.settings = info.settings();
+        this.health =
+                new NodeHealth(
+                        apis::refusal,
+                        apis::refusedPart,
+                        services.staleReason(),
+                        info.readiness()::unreadyReason,
+                        info.findings()::now);
+        AccountServices accounts = services.accounts();
+        this.authenticator =
+                new HttpAuthenticator(
+                        accounts.logins(),
+                        accounts.access(),
+                        accounts.writer(),
+                        new AuthSettings(settings).authentication(operatorToken));
+
+        Supplier<List<ConnectedClients.Client>> connected =
+                () ->
+                        payloads.connections().stream()
+                                .<ConnectedClients.Client>map(ReconnectableClient::new)
+                                .toList();
+        ClientDirectory clients =
+                info.clientDirectory()
+                        .apply(
+                                ConnectedClients.connections(
+                                        () -> info.view().now().ownNode().address(),
+                                        connected,
+                                        payloads::clients));
+        ConfigBodies bodies = new ConfigBodies(runtime.tasks());
+        ConfigTransfers transfers =
+                new ConfigTransfers(
+                        services.configs(),
+                        new ConfigImportService(services.configs(), services.namespaces()),
+                        bodies);
+
+        ofClients.addAll(naming(clients, apis.udpSubscriptions()));
+        ofClients.addAll(configs(clients, bodies, transfers));
+        ofClients.addAll(
+                services.reviews().operations(services.configs(), clients, transfers, bodies));
+        ofClients.addAll(Operation.of("MCP servers", new McpEndpoints(apis.mcpServers())));
+        ofClients.addAll(Operation.of("Agents", new AgentEndpoints(apis.agents())));
+        common.addAll(ofClients);
+        common.addAll(accounts(accounts));
+        common.addAll(Operation.of("Encryption", encryption));
+        common.addAll(Operation.of("Webhooks", webhooks.endpoints()));
+        common.addAll(nodes(new ConnectedClients(info.view(), clients, connected), payloads));
+        common.addAll(
+                Operation.of(
+                        "Web console",
+                        info.console().endpoints(services, clients, transfers, runtime.tasks())));
+        operations.addAll(common);
+        operations.addAll(ofPort(NamespaceJson.OF_2X, NacosVersion.V2));
+        operations.addAll(
+                Operation.of(
+                        "Health",
+                        new ActuatorEndpoints(exposedMetrics(), this::healthFor),
+                        new OpenApiEndpoint(
+                                operations, info.endpoints().context(), Banner::version)));
+        operations.addAll(files);
+    }
+
+    private List<Operation> naming(ClientDirectory clients, UdpSubscriptions udp) {
+        InstanceService instances = services.instances();
+        ServiceCatalogService catalog = services.catalog();
+        NamingSettingsService switches = services.settings();
+        NodeAddress node = new NodeAddress(info.endpoints().host(), info.endpoints().httpPort());
+        return Operation.of(
+                "Services and instances",
+                new InstanceWriteEndpoints(instances, catalog, switches),
+                new HeartbeatEndpoints(instances, switches),
+                new DiscoveryEndpoints(instances, udp, switches, runtime.loop("lists")),
+                new InstanceReadEndpoints(instances, catalog),
+                new MetadataEndpoints(instances, catalog),
+                new ServiceWriteEndpoints(catalog),
+                new ServiceReadEndpoints(instances, catalog, clients),
+                new CatalogEndpoints(catalog),
+                new ClientEndpoints(instances, services.subscriptions(), clients),
+                new NamingOperatorEndpoints(
+                        instances,
+                        catalog,
+                        services.subscriptions(),
+                        switches,
+                        udp.statistics(),
+                        node),
+                new PrometheusEndpoints(
+                        catalog,
+                        settings.of(SettingKeys.PROMETHEUS_DISCOVERY),
+                        settings.of(SettingKeys.AUTH_CLIENTS)));
+    }
+
+    private List<Operation> configs(
+            ClientDirectory clients, ConfigBodies bodies, ConfigTransfers transfers) {
+        ConfigService configs = services.configs();
+        return Operation.of(
+                "Configurations",
+                new ConfigWriteEndpoints(configs),
+                new ConfigContentEndpoints(configs),
+                new LongPolls(runtime, configs, info.readiness()),
+                new ConfigReadEndpoints(configs, bodies),
+                new GrayListEndpoints(
+                        new GrayListService(
+                                info.console().configs(), services.accounts().access())),
+                new HistoryEndpoints(configs),
+                new TransferEndpoints(transfers, runtime.tasks()),
+                new ListenerEndpoints(clients),
+                new CapacityEndpoints(services.capacities()),
+                new ConfigOperatorEndpoints());
+    }
+
+    private List<Operation> accounts(AccountServices accounts) {
+        return Operation.of(
+                "Accounts",
+                new LoginEndpoints(
+                        accounts.logins(),
+                        accounts.accounts(),
+                        settings.of(SettingKeys.AUTH_CLIENTS)),
+                new AccountEndpoints(accounts.accounts(), !settings.of(SettingKeys.FIRST_ADMIN)),
+                new AuditEndpoints(accounts.audit()));
+    }
+
+    private List<Operation> nodes(ConnectedClients connected, RpcDispatcher payloads) {
+        return Operation.of(
+                "Nodes",
+                new ClusterEndpoints(runtime, info.view(), info.formation()),
+                new MaintenanceEndpoints(
+                        info.view(), info.maintenance(), payloads.redirects()::progress),
+                new RaftEndpoints(info.view(), services.raft()),
+                new RaftStateEndpoints(runtime, info.view(), services.catalog()),
+                new LoaderEndpoints(connected),
+                new LogLevelEndpoints(LogLevels::set),
+                new BackupEndpoints(services.backups(), services.database(), runtime.tasks()));
+    }
+
+    /** Returns the operations in which a port presents itself as Nacos 2 or 3. */
+    private List<Operation> ofPort(NamespaceJson format, NacosVersion version) {
+        NamespaceService namespaces = services.namespaces();
+        List<Operation> all = new ArrayList<>();
+        all.addAll(
+                Operation.of(
+                        "Namespaces",
+                        new NamespaceEndpointsV1(namespaces, format),
+                        new NamespaceEndpoints(namespaces, format)));
+        all.addAll(
+                Operation.of(
+                        "Health",
+                        new StateEndpoints(
+                                () -> state(version, SettingKeys.AUTH_CLIENTS),
+                                () -> state(NacosVersion.V3, SettingKeys.AUTH_CONSOLE),
+                                health)));
+        return all;
+    }
+
+    public NodeHealth health() {
+        return health;
+    }
+
+    /** Returns the health without the names that the sender of a call may not read. */
+    private NodeHealth healthFor(HttpCall call) {
+        return new NodeHealth(
+                health.refusal(),
+                health.refusedPart(),
+                health.staleReason(),
+                health.unreadyReason(),
+                () -> info.findings().shownTo(authenticator.mayRead(call)));
+    }
+
+    /** Returns the operations of the main port. */
+    public List<Operation> operations() {
+        return List.copyOf(operations);
+    }
+
+    public Router mainRouter() {
+        String context = info.endpoints().context();
+        return Routers.of(
+                        operations.stream().map(one -> route(one, context)).toList(),
+                        context,
+                        runtime)
+                .with(info.refusals());
+    }
+
+    /** Returns the router of the port that Nacos 3 has for web consoles. */
+    public Router consoleRouter() {
+        String context = settings.of(SettingKeys.CONSOLE_CONTEXT_PATH);
+        List<Route> routes = new ArrayList<>();
+        Stream.concat(common.stream(), ofPort(NamespaceJson.OF_3X, NacosVersion.V3).stream())
+                .filter(one -> OF_CONSOLES.contains(one.api()))
+                .forEach(one -> routes.add(route(one, context)));
+        files.forEach(one -> routes.add(route(one, context)));
+        Operation.of("Health", new ActuatorEndpoints(Optional.empty(), this::healthFor))
+                .forEach(one -> routes.add(route(one, "")));
+        return Routers.of(routes, context, runtime).with(info.refusals());
+    }
+
+    private Route route(Operation operation, String context) {
+        Route route =
+                info.console()
+                        .dataAge()
+                        .over(operation.route(context, authenticator.of(operation, context)));
+        if (ofClients.contains(operation)) {
+            route = new RemovalGate(info.readiness()).over(route);
+        }
+        if (operation.api() == Api.NAMING_V1) {
+            route = new NamingGate(services.settings()).over(route);
+        }
+        if (LinearizableReads.isOfServices(operation.path())) {
+            return new LinearizableReads(services.barrier(), runtime.tasks()).over(route);
+        }
+        return LinearizableReads.isOfConfigs(operation.path())
+                ? new LinearizableReads(services.configBarrier(), runtime.tasks()).over(route)
+                : route;
+    }
+
+    /** Returns the page of metrics, if the actuator exposes it. */
+    private Optional<Supplier<HttpResponse>> exposedMetrics() {
+        return exposesMetrics(settings) ? Optional.of(info.metrics()) : Optional.empty();
+    }
+
+    public static boolean exposesMetrics(Settings settings) {
+        List<String> exposed = List.of(settings.of(SettingKeys.ACTUATOR).split("[, ]+", -1));
+        return exposed.contains("prometheus") || exposed.contains("*");
+    }
+
+    /**
+     * Returns the server state that consoles ask for.
+     *
+     * @param loginPage whether consoles show their login page
+     */
+    private ServerState state(NacosVersion version, SettingKey<Boolean> loginPage) {
+        AccountService accounts = services.accounts().accounts();
+        boolean createsAdmin = settings.of(SettingKeys.FIRST_ADMIN);
+        return new ServerState(
+                version,
+                settings.of(SettingKeys.STANDALONE),
+                info.endpoints().httpPort(),
+                new ServerState.Login(
+                        settings.of(SettingKeys.AUTH_CLIENTS),
+                        new DirectorySettings(settings).isOn(),
+                        settings.of(loginPage),
+                        !createsAdmin && accounts.awaitsFirstAdmin(),
+                        createsAdmin && accounts.isUnused()),
+                settings.of(SettingKeys.CONTENT_MAX),
+                settings.of(SettingKeys.HISTORY_RETENTION));
+    }
+}

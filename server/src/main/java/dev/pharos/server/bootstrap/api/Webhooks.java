@@ -1,0 +1,124 @@
+package dev.pharos.server.bootstrap.api;
+
+import dev.pharos.core.review.ReviewState;
+import dev.pharos.core.webhook.WebhookState;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.webhook.HttpWebhookSender;
+import dev.pharos.server.api.webhook.WebhookEndpoints;
+import dev.pharos.server.bootstrap.services.AccountServices;
+import dev.pharos.server.bootstrap.services.NodeInfo;
+import dev.pharos.server.bootstrap.services.NodeServices;
+import dev.pharos.server.service.CommandWriter;
+import dev.pharos.server.service.DecisionLog;
+import dev.pharos.server.service.webhook.ConfigEvents;
+import dev.pharos.server.service.webhook.FindingEvents;
+import dev.pharos.server.service.webhook.RequestEvents;
+import dev.pharos.server.service.webhook.ServiceEvents;
+import dev.pharos.server.service.webhook.WebhookDispatcher;
+import dev.pharos.server.service.webhook.WebhookLog;
+import dev.pharos.server.service.webhook.WebhookSender;
+import dev.pharos.server.service.webhook.WebhookService;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.AllowedNetworks;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.log.CommandLog;
+import dev.pharos.server.state.StateMachines;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Assembles the webhooks of a node. Until the first one exists, it only looks for one each second,
+ * and creates nothing that watches or sends.
+ */
+public final class Webhooks implements AutoCloseable {
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private final NodeRuntime runtime;
+    private final StateMachines state;
+    private final NodeServices services;
+    private final NodeInfo info;
+    private final WebhookLog log;
+    private final WebhookSender sender;
+    private final long startMillis;
+    private @Nullable Runnable work;
+    private volatile boolean closed;
+
+    /** {@code commands}: the replicated log. */
+    public Webhooks(ClientApis apis, StateMachines state, CommandLog commands) {
+        this.runtime = apis.runtime();
+        this.state = state;
+        this.services = apis.services();
+        this.info = apis.info();
+        this.log = new WebhookLog(runtime, state.of(WebhookState.SUBJECT), commands);
+        this.sender =
+                new HttpWebhookSender(
+                        runtime,
+                        AllowedNetworks.parse(info.settings().of(SettingKeys.WEBHOOK_NETWORKS)),
+                        TIMEOUT);
+        this.startMillis = runtime.steadyMillis();
+    }
+
+    Endpoints endpoints() {
+        AccountServices accounts = services.accounts();
+        CommandWriter writer =
+                new CommandWriter(log.log(), accounts.access(), new DecisionLog("config"));
+        return new WebhookEndpoints(
+                new WebhookService(
+                        log,
+                        writer,
+                        accounts.writer(),
+                        state.configs(),
+                        services.namespaces()::requireKnown,
+                        sender));
+    }
+
+    public void start() {
+        runtime.after(INTERVAL, runtime.tasks(), this::tick);
+    }
+
+    private void tick() {
+        if (closed) {
+            return;
+        }
+        if (work == null && !log.machine().view().entries().isEmpty()) {
+            work = assemble();
+        }
+        if (work != null) {
+            work.run();
+        }
+        start();
+    }
+
+    private Runnable assemble() {
+        Settings settings = info.settings();
+        // A node that replays its log would send again what was delivered long ago.
+        BooleanSupplier leads =
+                () -> !closed && info.view().now().isLeading() && state.staleReason().isEmpty();
+        var dispatcher = new WebhookDispatcher(log, sender, leads, info.findings());
+        var configs = new ConfigEvents(log, state.configs(), services.configBarrier());
+        var requests = new RequestEvents(log, state.of(ReviewState.SUBJECT)::view);
+        var delays =
+                new ServiceEvents.Delays(
+                        settings.of(SettingKeys.WEBHOOK_SERVICE_DELAY),
+                        settings.of(SettingKeys.RESTART_GRACE),
+                        settings.of(SettingKeys.AWAY_GRACE));
+        var outages = new ServiceEvents(log, state.naming(), info.view(), delays, startMillis);
+        var findings =
+                new FindingEvents(log, info.findings(), info.view(), dispatcher::sendDirectly);
+        List<Runnable> ofAll = List.of(outages::check, findings::check);
+        List<Runnable> ofLeader =
+                Stream.concat(ofAll.stream(), Stream.<Runnable>of(configs::check, requests::check))
+                        .toList();
+        return () -> dispatcher.tick(leads.getAsBoolean() ? ofLeader : ofAll);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

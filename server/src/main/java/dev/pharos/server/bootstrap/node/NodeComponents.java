@@ -1,0 +1,143 @@
+package dev.pharos.server.bootstrap.node;
+
+import dev.pharos.server.api.auth.HttpAuthenticator;
+import dev.pharos.server.api.http.AccessListener;
+import dev.pharos.server.backup.PendingRestore;
+import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
+import dev.pharos.server.bootstrap.settings.ComponentSettings;
+import dev.pharos.server.bootstrap.storage.DataFolderStorage;
+import dev.pharos.server.bootstrap.storage.DurableStorage;
+import dev.pharos.server.bootstrap.storage.MysqlStorage;
+import dev.pharos.server.cluster.raft.RaftSettings;
+import dev.pharos.server.diagnosis.FindingRegistry;
+import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.metrics.PeerMeter;
+import dev.pharos.server.settings.LoadedSettings;
+import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.storage.ChangeHints;
+import dev.pharos.server.storage.ConflictPolicy;
+import dev.pharos.server.storage.MysqlSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Replaceable parts of a node: storage, cluster and observers.
+ *
+ * @param storageFactory opens the durable storage
+ * @param ephemeralSnapshot file that keeps ephemeral instances over a restart; absent: they are
+ *     lost
+ * @param cluster the other nodes; absent: standalone
+ * @param accessListener notified of every HTTP response
+ * @param findings receives reports of conditions that an operator should fix
+ * @param operator identity of the owner of the data folder
+ */
+public record NodeComponents(
+        DurableStorage.Factory storageFactory,
+        Optional<Path> ephemeralSnapshot,
+        Optional<ClusterRuntime> cluster,
+        AccessListener accessListener,
+        Findings findings,
+        Optional<OperatorAccess> operator) {
+    /** Standalone node with durable storage. */
+    public static NodeComponents disk(RaftSettings settings) {
+        return new NodeComponents(
+                () -> DataFolderStorage.standalone(settings),
+                Optional.empty(),
+                Optional.empty(),
+                AccessListener.NONE,
+                new FindingRegistry(),
+                Optional.empty());
+    }
+
+    /** Node of a cluster, with durable storage. */
+    public static NodeComponents cluster(RaftSettings settings, ClusterRuntime cluster) {
+        return new NodeComponents(
+                () -> DataFolderStorage.open(settings, Optional.of(cluster)),
+                Optional.empty(),
+                Optional.of(cluster),
+                AccessListener.NONE,
+                new FindingRegistry(),
+                Optional.empty());
+    }
+
+    /** Returns these parts with a file that keeps ephemeral instances over a restart. */
+    public NodeComponents with(Path file) {
+        return new NodeComponents(
+                storageFactory, Optional.of(file), cluster, accessListener, findings, operator);
+    }
+
+    /**
+     * Returns these parts with the configurations where the settings say: in the data folder, or in
+     * MySQL.
+     *
+     * @param policy applies when the folder and the database have different configurations
+     */
+    public NodeComponents withConfiguredStorage(
+            LoadedSettings loaded, DataFolder folder, ConflictPolicy policy)
+            throws IOException, SettingException {
+        Optional<MysqlSettings> mysql = MysqlStorage.settings(loaded);
+        Optional<PendingRestore> restore = PendingRestore.read(folder.path());
+        if (mysql.isEmpty()) {
+            if (restore.isPresent()) {
+                restore.get().completeWithoutDatabase();
+            }
+
+            return this;
+        }
+        ComponentSettings settings = new ComponentSettings(loaded.settings());
+        MysqlStorage.Options options =
+                new MysqlStorage.Options(
+                        mysql.get(),
+                        settings.state(),
+                        settings.push(),
+                        folder.configCopy(),
+                        folder.commonAccounts(),
+                        policy,
+                        restore,
+                        findings,
+                        cluster.map(
+                                one ->
+                                        new ChangeHints(
+                                                one.link(), () -> one.view().now().otherIds())),
+                        cluster.map(one -> one.self().address()),
+                        cluster.map(ClusterRuntime::store));
+        return with(() -> MysqlStorage.open(storageFactory, options));
+    }
+
+    public NodeComponents with(DurableStorage.Factory other) {
+        return new NodeComponents(
+                other, ephemeralSnapshot, cluster, accessListener, findings, operator);
+    }
+
+    public NodeComponents with(AccessListener others) {
+        return new NodeComponents(
+                storageFactory, ephemeralSnapshot, cluster, others, findings, operator);
+    }
+
+    public NodeComponents with(Findings others) {
+        return new NodeComponents(
+                storageFactory, ephemeralSnapshot, cluster, accessListener, others, operator);
+    }
+
+    public NodeComponents with(OperatorAccess access) {
+        return new NodeComponents(
+                storageFactory,
+                ephemeralSnapshot,
+                cluster,
+                accessListener,
+                findings,
+                Optional.of(access));
+    }
+
+    /** Returns the token with which the owner of the data folder may do everything. */
+    Optional<HttpAuthenticator.Secret> operatorToken() {
+        return operator.map(OperatorAccess::token);
+    }
+
+    /** Returns the measurements of peers; empty when standalone. */
+    PeerMeter peerMeter() {
+        return cluster.map(ClusterRuntime::meter).orElseGet(PeerMeter::new);
+    }
+}

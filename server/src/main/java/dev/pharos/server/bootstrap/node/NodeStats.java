@@ -1,0 +1,97 @@
+package dev.pharos.server.bootstrap.node;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.api.grpc.GrpcServer;
+import dev.pharos.server.api.http.HttpServer;
+import dev.pharos.server.api.node.NodeHealth;
+import dev.pharos.server.api.udp.UdpSubscriptions;
+import dev.pharos.server.bootstrap.services.NodeServices;
+import dev.pharos.server.metrics.NodeGauges;
+import dev.pharos.server.service.naming.ServiceCatalogService;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
+import dev.pharos.server.spi.cluster.PeerLiveness;
+import dev.pharos.server.spi.cluster.RaftRole;
+import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.state.ConfigStateMachine;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Collects the gauges of a node when metrics are requested. */
+record NodeStats(
+        NodeServices services,
+        ConfigStateMachine configs,
+        UdpSubscriptions pushes,
+        GrpcServer grpc,
+        HttpServer http,
+        ClusterView view,
+        NodeHealth health)
+        implements Supplier<NodeGauges> {
+    private static final long TIMEOUT_SECONDS = 1;
+
+    /** Blocks until the event loops have answered, at most a few seconds. */
+    @Override
+    public NodeGauges get() {
+        CompletionStage<Integer> subscriptions = services.subscriptions().subscriptionCount();
+        CompletionStage<Integer> addresses = services.instances().heartbeatClients();
+        ServiceCatalogService.Counts registered = services.catalog().counts();
+        return new NodeGauges(
+                new NodeGauges.Naming(
+                        registered.services(),
+                        registered.instances(),
+                        new NodeGauges.Subscriptions(
+                                valueOrNaN(subscriptions), pushes.subscriptions()),
+                        valueOrNaN(addresses),
+                        services.instances().connectionCount()),
+                new NodeGauges.Config(configs.configs().size(), http.parked(), configs.revision()),
+                grpc.connections(),
+                nodes(view.now()),
+                services.memory().gauges().stream()
+                        .map(
+                                gauge ->
+                                        new NodeGauges.Memory(
+                                                gauge.name(), gauge.used(), gauge.limit()))
+                        .toList(),
+                new NodeGauges.Health(
+                        health.isWritable(),
+                        health.findings().get().stream().map(Finding::name).toList()));
+    }
+
+    private static List<NodeGauges.Node> nodes(ClusterView.Cluster cluster) {
+        Optional<NodeId> self = Optional.of(cluster.self());
+        return cluster.nodes().stream()
+                .map(
+                        node ->
+                                new NodeGauges.Node(
+                                        node.address().toString(),
+                                        node.id().equals(self),
+                                        node.liveness() == PeerLiveness.UP,
+                                        node.status()
+                                                .map(RaftStatus::role)
+                                                .orElse(RaftRole.UNKNOWN)
+                                                .name(),
+                                        node.status()
+                                                .map(s -> (double) s.term())
+                                                .orElse(Double.NaN),
+                                        node.status()
+                                                .map(s -> (double) s.applied())
+                                                .orElse(Double.NaN)))
+                .toList();
+    }
+
+    /**
+     * Returns the number, or NaN when its event loop is too busy to answer in time, so that the
+     * other metrics still appear.
+     */
+    private static double valueOrNaN(CompletionStage<Integer> number) {
+        try {
+            return number.toCompletableFuture().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
+        } catch (CompletionException _) {
+            return Double.NaN;
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package dev.pharos.server.bootstrap.node;
+
+import dev.pharos.server.backup.PendingRestore;
+import dev.pharos.server.bootstrap.storage.DurableLog;
+import dev.pharos.server.bootstrap.storage.DurableStorage;
+import dev.pharos.server.files.AtomicFile;
+import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.metrics.LogMeter;
+import dev.pharos.server.settings.LoadedSettings;
+import dev.pharos.server.settings.StoreChoice;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.finding.FindingException;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.spi.store.ConfigHistoryStore;
+import dev.pharos.server.state.StateMachines;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Keeps a node from serving another store than the one with its configurations. An empty node
+ * answers 404, and clients then drop what they have.
+ */
+public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings findings) {
+
+    private static final String FOLDER = "folder";
+
+    /**
+     * Returns the settings with the store to use. Call it before the node gets its id.
+     *
+     * @throws IOException when they name a store that cannot be used, and the folder is new or has
+     *     only a copy of a database
+     */
+    public LoadedSettings decide() throws IOException {
+        // A start may fail before it has a copy of the database, and a restore moves that aside.
+        Path mark = folder.path().resolve(DataFolder.STORE);
+        String marked = Files.exists(mark) ? Files.readString(mark).strip() : "";
+        boolean hadFolder = folder.hasRunWithoutDatabase();
+        boolean isOnlyRestored = marked.isEmpty() && PendingRestore.read(folder.path()).isPresent();
+        switch (loaded.store()) {
+            case StoreChoice.Implied implied when hadFolder && !isOnlyRestored -> {
+                AtomicFile.write(folder.path(), DataFolder.STORE, FOLDER);
+                findings.report(FindingKind.STORE_NOT_SWITCHED.at(implied.variable()));
+                return loaded.with(new StoreChoice.DataFolder(true));
+            }
+            case StoreChoice.Implied _, StoreChoice.Chosen _ ->
+                    AtomicFile.write(folder.path(), DataFolder.STORE, DataFolder.STORE_DATABASE);
+            case StoreChoice.Unusable unusable when !hadFolder -> throw refusal(unusable);
+            case StoreChoice.DataFolder _ when unusable().isEmpty() -> leaveDatabase(folder);
+            case StoreChoice.DataFolder _, StoreChoice.Unusable _ -> {}
+        }
+        return loaded;
+    }
+
+    /** Returns a finding if the settings name a store that cannot be used. Changes nothing. */
+    public static Optional<Findings.Finding> check(LoadedSettings loaded, Path folder) {
+        return unusable(loaded, folder).map(StoreGuard::finding);
+    }
+
+    /** Returns parts that start beside an unusable store only if the folder has configurations. */
+    public NodeComponents guard(NodeComponents components) {
+        return unusable()
+                .map(
+                        unusable ->
+                                components.with(
+                                        () ->
+                                                new Guarded(
+                                                        components.storageFactory().open(),
+                                                        unusable,
+                                                        folder,
+                                                        findings)))
+                .orElse(components);
+    }
+
+    /** A database that the settings no longer name is as unusable as a misspelt one. */
+    private Optional<StoreChoice.Unusable> unusable() {
+        return unusable(loaded, folder.path());
+    }
+
+    private static Optional<StoreChoice.Unusable> unusable(LoadedSettings loaded, Path folder) {
+        return switch (loaded.store()) {
+            case StoreChoice.Unusable unusable -> Optional.of(unusable);
+            case StoreChoice.DataFolder(boolean isAsked)
+                    when !isAsked && Files.exists(DataFolder.configCopy(folder)) ->
+                    Optional.of(
+                            new StoreChoice.Unusable(
+                                    "db.url.0",
+                                    "missing",
+                                    "the database that this node has last run with; or"
+                                            + " spring.sql.init.platform=derby, for the data"
+                                            + " folder"));
+            case StoreChoice.DataFolder _, StoreChoice.Chosen _, StoreChoice.Implied _ ->
+                    Optional.empty();
+        };
+    }
+
+    /** Without the copy, a later start with the database copies there what changes now. */
+    private static void leaveDatabase(DataFolder folder) throws IOException {
+        Files.deleteIfExists(folder.configCopy());
+        Files.deleteIfExists(folder.path().resolve(DataFolder.STORE));
+    }
+
+    private static IOException refusal(StoreChoice.Unusable unusable) {
+        return new FindingException(finding(unusable));
+    }
+
+    private static Findings.Finding finding(StoreChoice.Unusable unusable) {
+        return FindingKind.STORE_REFUSED.at(unusable.setting(), unusable.message());
+    }
+
+    private record Guarded(
+            DurableStorage storage,
+            StoreChoice.Unusable unusable,
+            DataFolder folder,
+            Findings findings)
+            implements DurableStorage {
+        @Override
+        public ConfigHistoryStore historyStore() {
+            return storage.historyStore();
+        }
+
+        @Override
+        public DurableLog start(NodeRuntime runtime, StateMachines state, LogMeter meter)
+                throws IOException {
+            DurableLog log = storage.start(runtime, state, meter);
+            if (state.configs().configs().isEmpty()) {
+                log.commands().close();
+                throw refusal(unusable);
+            }
+            leaveDatabase(folder);
+            findings.report(FindingKind.STORE_UNUSABLE.at(unusable.setting(), unusable.message()));
+            return log;
+        }
+    }
+}

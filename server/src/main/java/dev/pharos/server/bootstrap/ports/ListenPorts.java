@@ -1,0 +1,133 @@
+package dev.pharos.server.bootstrap.ports;
+
+import dev.pharos.server.api.net.TcpListener;
+import dev.pharos.server.diagnosis.PortOwner;
+import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.settings.SettingKey;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings.Finding;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.util.Optional;
+
+/**
+ * Ports that a node listens on. Port 0 is resolved to a free port before any listener opens,
+ * because the node must know its own address and the gRPC port must have the offset that clients
+ * expect.
+ */
+public record ListenPorts(String address, int http, int grpc) {
+    /** Settings that determine the ports, for error messages. */
+    public static final String KEY = SettingKeys.PORT + ", or --port";
+
+    private static final int PORT_MAX = 65_535;
+    private static final int ATTEMPTS_MAX = 20;
+
+    public static ListenPorts of(Settings settings) throws SettingException {
+        int offset = settings.of(SettingKeys.GRPC_PORT_OFFSET);
+        int http = settings.of(SettingKeys.PORT);
+        for (int i = 0; http == 0 && i < ATTEMPTS_MAX; i++) {
+            int free = free(0);
+            int above = free + offset;
+            http = above > 0 && above <= PORT_MAX && free(above) == above ? free : 0;
+        }
+        int grpc = http + offset;
+        if (grpc < 1 || grpc > PORT_MAX || offset == 0) {
+            throw new SettingException(
+                    SettingKeys.GRPC_PORT_OFFSET
+                            + ": "
+                            + offset
+                            + " makes the gRPC port "
+                            + grpc
+                            + " (expected: another port than "
+                            + http
+                            + " in 1.."
+                            + PORT_MAX
+                            + ")");
+        }
+        return new ListenPorts(address(settings, SettingKeys.LISTEN_ADDRESS), http, grpc);
+    }
+
+    /** Returns a listen address: an address of this machine, or empty for all of them. */
+    static String address(Settings settings, SettingKey<String> key) throws SettingException {
+        String address = settings.of(key);
+        if (!address.isEmpty() && refusal(new InetSocketAddress(address, 0)).isPresent()) {
+            throw new SettingException(
+                    key
+                            + ": "
+                            + address
+                            + " (expected: an address or host name of this machine, or empty)");
+        }
+        return address;
+    }
+
+    /**
+     * Returns the error for a gRPC port that cannot be opened. When the HTTP port is taken too, the
+     * error names that one, because the user chose it.
+     */
+    public IOException portError(IOException cause) {
+        Optional<IOException> refusal = refusal(httpSocket());
+        if (refusal.isPresent()) {
+            return TcpListener.refused(httpSocket(), KEY, refusal.get());
+        }
+        String above = ": the gRPC port is " + (grpc - http) + " above it";
+        return TcpListener.refused(grpcSocket(), KEY + above, cause);
+    }
+
+    /** Returns a finding if another process listens at an address. {@code key} sets its port. */
+    public static Optional<Finding> taken(InetSocketAddress address, Object key) {
+        int port = address.getPort();
+        return refusal(address)
+                .filter(ListenPorts::isTaken)
+                .map(
+                        _ ->
+                                FindingKind.PORT_TAKEN.at(
+                                        "port " + port, port, PortOwner.describe(address), key));
+    }
+
+    /** Java has one type for all failures to bind, and the native transport has none. */
+    public static boolean isTaken(Throwable failure) {
+        return String.valueOf(failure.getMessage()).contains(" in use");
+    }
+
+    private static Optional<IOException> refusal(InetSocketAddress address) {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(address);
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(e);
+        }
+    }
+
+    public InetSocketAddress httpSocket() {
+        return socket(address, http);
+    }
+
+    public InetSocketAddress grpcSocket() {
+        return socket(address, grpc);
+    }
+
+    public static InetSocketAddress dnsSocket(Settings settings) throws SettingException {
+        String own = address(settings, SettingKeys.DNS_ADDRESS);
+        return socket(
+                own.isEmpty() ? settings.of(SettingKeys.LISTEN_ADDRESS) : own,
+                settings.of(SettingKeys.DNS_PORT));
+    }
+
+    /** Returns the port if it is free, a free port for 0, or 0 when the port is taken. */
+    private static int free(int port) {
+        try (ServerSocket socket = new ServerSocket(port)) {
+            return socket.getLocalPort();
+        } catch (IOException _) {
+            return 0;
+        }
+    }
+
+    private static InetSocketAddress socket(String address, int port) {
+        return address.isEmpty()
+                ? new InetSocketAddress(port)
+                : new InetSocketAddress(address, port);
+    }
+}

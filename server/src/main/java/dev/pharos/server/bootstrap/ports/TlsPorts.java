@@ -1,0 +1,223 @@
+package dev.pharos.server.bootstrap.ports;
+
+import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.settings.SettingKey;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.tls.CertificateFiles;
+import dev.pharos.server.tls.NamedFile;
+import dev.pharos.server.tls.TlsPort;
+import dev.pharos.server.tls.TlsSettings;
+import dev.pharos.server.tls.TlsSettings.ClientCertificate;
+import dev.pharos.server.tls.TrustFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Ports of a node that have TLS, with their certificates, from the settings. */
+public record TlsPorts(Settings settings) {
+    /** Settings that name a certificate, its key, and the certificates that are trusted. */
+    private record Names(
+            SettingKey<String> certificate,
+            SettingKey<String> key,
+            SettingKey<String> storePassword,
+            SettingKey<String> keyPassword,
+            SettingKey<String> trust) {
+        static final Names HTTP =
+                new Names(
+                        SettingKeys.HTTP_CERTIFICATE,
+                        SettingKeys.HTTP_KEY,
+                        SettingKeys.HTTP_STORE_PASSWORD,
+                        SettingKeys.HTTP_KEY_PASSWORD,
+                        SettingKeys.HTTP_TRUST);
+        static final Names GRPC =
+                new Names(
+                        SettingKeys.GRPC_CERTIFICATE,
+                        SettingKeys.GRPC_KEY,
+                        SettingKeys.GRPC_KEY_PASSWORD,
+                        SettingKeys.GRPC_KEY_PASSWORD,
+                        SettingKeys.GRPC_TRUST);
+        static final Names PEER =
+                new Names(
+                        SettingKeys.PEER_CERTIFICATE,
+                        SettingKeys.PEER_KEY,
+                        SettingKeys.PEER_KEY_PASSWORD,
+                        SettingKeys.PEER_KEY_PASSWORD,
+                        SettingKeys.PEER_TRUST);
+    }
+
+    /** Returns whether HTTP clients have to use TLS. */
+    public boolean isHttpsOnly() {
+        return isHttpOn() && !isPlainHttpAllowed();
+    }
+
+    /** Plain text would get around a needed certificate, so then it has to be asked for. */
+    private boolean isPlainHttpAllowed() {
+        return settings.of(SettingKeys.TLS_PLAIN)
+                && (httpClients() != ClientCertificate.NEED
+                        || settings.isGiven(SettingKeys.TLS_PLAIN));
+    }
+
+    /** Reports each port that has TLS and accepts plain text too. */
+    public void reportPlainText(Findings findings) throws SettingException {
+        reportPlainText(findings, "HTTP", http(), SettingKeys.TLS_PLAIN);
+        reportPlainText(findings, "gRPC", grpc(), SettingKeys.TLS_PLAIN);
+        if (!settings.of(SettingKeys.STANDALONE)) {
+            reportPlainText(findings, "between nodes", peer(), SettingKeys.PEER_PLAIN);
+        }
+    }
+
+    private static void reportPlainText(
+            Findings findings, String place, Optional<TlsSettings> port, SettingKey<Boolean> key) {
+        if (port.isPresent() && port.get().isPlainAllowed()) {
+            FindingKind kind =
+                    port.get().clients() == ClientCertificate.NEED
+                            ? FindingKind.PLAIN_TEXT_WITHOUT_CERTIFICATE
+                            : FindingKind.PLAIN_TEXT_ACCEPTED;
+            findings.report(kind.at(place, key));
+        }
+    }
+
+    /** Returns whether HTTP clients have to present a certificate. */
+    public boolean isClientCertificateNeeded() {
+        return isHttpsOnly() && httpClients() == ClientCertificate.NEED;
+    }
+
+    /**
+     * Checks the certificates of all ports, as a start uses them.
+     *
+     * @throws IOException with one line that names the setting, the file and what is wrong
+     * @throws SettingException when a port has TLS, but no certificate
+     */
+    public void require() throws IOException, SettingException {
+        for (Optional<TlsSettings> port : List.of(http(), grpc(), peer())) {
+            if (port.isPresent()) {
+                TlsPort.check(port.get());
+            }
+        }
+    }
+
+    /**
+     * Reads the certificate of the HTTP ports, if they have TLS. Fails as {@link #require}.
+     *
+     * @param operator certificate of the command line on this machine
+     */
+    public Optional<TlsPort> openHttp(
+            NodeRuntime runtime, Findings findings, Optional<X509Certificate> operator)
+            throws IOException, SettingException {
+        Optional<TlsSettings> port = http().map(one -> one.with(operator));
+        return port.isPresent()
+                ? Optional.of(TlsPort.open(runtime, port.get(), TlsPort.Protocol.HTTP, findings))
+                : Optional.empty();
+    }
+
+    /** Reads the certificate of the gRPC port, if it has TLS. Fails as {@link #require}. */
+    public Optional<TlsPort> openGrpc(NodeRuntime runtime, Findings findings)
+            throws IOException, SettingException {
+        Optional<TlsSettings> port = grpc();
+        return port.isPresent()
+                ? Optional.of(TlsPort.open(runtime, port.get(), TlsPort.Protocol.GRPC, findings))
+                : Optional.empty();
+    }
+
+    /** Returns the TLS between nodes; empty for plain text. */
+    public Optional<TlsSettings> peer() throws SettingException {
+        return settings.of(SettingKeys.PEER_TLS)
+                ? Optional.of(
+                        port(
+                                Names.PEER,
+                                needed(SettingKeys.PEER_CLIENT_CERTIFICATE),
+                                settings.of(SettingKeys.PEER_PLAIN)))
+                : Optional.empty();
+    }
+
+    public boolean isHttpOn() {
+        String wanted = settings.of(SettingKeys.HTTP_TLS);
+        return wanted.isEmpty()
+                ? !settings.of(SettingKeys.HTTP_CERTIFICATE).isEmpty()
+                : Boolean.parseBoolean(wanted);
+    }
+
+    private Optional<TlsSettings> http() throws SettingException {
+        return isHttpOn()
+                ? Optional.of(port(Names.HTTP, httpClients(), isPlainHttpAllowed()))
+                : Optional.empty();
+    }
+
+    private ClientCertificate httpClients() {
+        return ClientCertificate.valueOf(
+                settings.of(SettingKeys.HTTP_CLIENT_CERTIFICATE).toUpperCase(Locale.ROOT));
+    }
+
+    private Optional<TlsSettings> grpc() throws SettingException {
+        return settings.of(SettingKeys.GRPC_TLS)
+                ? Optional.of(
+                        port(
+                                Names.GRPC,
+                                needed(SettingKeys.GRPC_CLIENT_CERTIFICATE),
+                                settings.of(SettingKeys.TLS_PLAIN)))
+                : Optional.empty();
+    }
+
+    private ClientCertificate needed(SettingKey<Boolean> key) {
+        return settings.of(key) ? ClientCertificate.NEED : ClientCertificate.NONE;
+    }
+
+    /** Returns the TLS of a port, which may use the certificate of another one. */
+    private TlsSettings port(Names own, ClientCertificate clients, boolean isPlainAllowed)
+            throws SettingException {
+        Names names =
+                Stream.of(own, Names.GRPC, Names.HTTP)
+                        .filter(some -> !settings.of(some.certificate()).isEmpty())
+                        .findFirst()
+                        .orElseThrow(
+                                () ->
+                                        new SettingException(
+                                                own.certificate()
+                                                        + ": empty, but TLS is on (expected: a file"
+                                                        + " with a certificate)"));
+        return new TlsSettings(
+                new CertificateFiles(
+                        file(names.certificate()).orElseThrow(),
+                        file(names.key()),
+                        new CertificateFiles.Passwords(
+                                settings.of(names.storePassword()),
+                                settings.of(names.keyPassword())),
+                        names.equals(Names.HTTP) ? settings.of(SettingKeys.HTTP_KEY_ALIAS) : ""),
+                trust(own).or(() -> trust(names)),
+                clients,
+                Optional.empty(),
+                isPlainAllowed,
+                new TlsSettings.Algorithms(
+                        list(SettingKeys.TLS_PROTOCOLS), list(SettingKeys.TLS_CIPHERS)));
+    }
+
+    private Optional<TrustFile> trust(Names names) {
+        String password =
+                names.equals(Names.HTTP) ? settings.of(SettingKeys.HTTP_TRUST_PASSWORD) : "";
+        return file(names.trust()).map(file -> new TrustFile(file, password));
+    }
+
+    /** Returns the file that a setting names; Spring also accepts it as a URL. */
+    private Optional<NamedFile> file(SettingKey<String> key) {
+        return Optional.of(settings.of(key))
+                .filter(path -> !path.isEmpty())
+                .map(path -> path.startsWith("file:") ? path.substring("file:".length()) : path)
+                .map(path -> new NamedFile(key.name(), Path.of(path)));
+    }
+
+    private List<String> list(SettingKey<String> key) {
+        return Arrays.stream(settings.of(key).split(","))
+                .map(String::strip)
+                .filter(item -> !item.isEmpty())
+                .toList();
+    }
+}

@@ -1,0 +1,59 @@
+package dev.pharos.server.bootstrap.process;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.OperatingSystemMXBean;
+import com.sun.management.VMOption;
+import dev.pharos.server.spi.finding.FindingException;
+import dev.pharos.server.spi.finding.FindingKind;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+
+/**
+ * Memory limits of a process. Unit: bytes.
+ *
+ * @param heapMax maximum heap size
+ * @param limit memory of this machine or container
+ * @param isHeapSet whether an operator configured the heap size
+ */
+public record ProcessMemory(long heapMax, long limit, boolean isHeapSet) {
+    private static final int MEGA = 20;
+    private static final long HEAP_MIN = 40L << MEGA;
+
+    /** Memory outside the heap: classes, compiled code, stacks and buffers. */
+    private static final long OUTSIDE_HEAP = 96L << MEGA;
+
+    /** Returns the limits of this process. */
+    public static ProcessMemory ofThisProcess() {
+        OperatingSystemMXBean system =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        return new ProcessMemory(
+                Runtime.getRuntime().maxMemory(),
+                system.getTotalMemorySize(),
+                isSet("MaxHeapSize") || isSet("MaxRAMPercentage"));
+    }
+
+    private static boolean isSet(String flag) {
+        VMOption.Origin origin =
+                ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                        .getVMOption(flag)
+                        .getOrigin();
+        return origin != VMOption.Origin.DEFAULT && origin != VMOption.Origin.ERGONOMIC;
+    }
+
+    /**
+     * Refuses to start with too little memory, because the node would otherwise fail under load.
+     *
+     * @throws IOException when memory is too small, naming the setting to change
+     */
+    public void require() throws IOException {
+        if (heapMax < HEAP_MIN) {
+            throw new FindingException(
+                    FindingKind.HEAP_TOO_SMALL.at("heap", heapMax >> MEGA, HEAP_MIN >> MEGA));
+        }
+        if (limit < heapMax + OUTSIDE_HEAP) {
+            throw new FindingException(
+                    FindingKind.HEAP_TOO_LARGE.at(
+                            "heap", limit >> MEGA, heapMax >> MEGA, OUTSIDE_HEAP >> MEGA));
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package dev.pharos.server.bootstrap.services;
+
+import dev.pharos.core.access.AccessState;
+import dev.pharos.core.access.AccessView;
+import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.account.AccessWriter;
+import dev.pharos.server.service.account.AccountService;
+import dev.pharos.server.service.account.AccountSync;
+import dev.pharos.server.service.account.AuditService;
+import dev.pharos.server.service.account.LoginService;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.log.CommandLog;
+import dev.pharos.server.state.LevelGate;
+import dev.pharos.server.state.StateMachines;
+import dev.pharos.server.state.SubjectMachine;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** Services for logins and rights. */
+public record AccountServices(
+        AccessWriter writer,
+        AccessControl access,
+        LoginService logins,
+        AccountService accounts,
+        AuditService audit,
+        SubjectMachine<?, AccessView> stateMachine) {
+    public static AccountServices of(
+            NodeRuntime runtime,
+            CommandLog log,
+            StateMachines stateMachines,
+            LevelGate gate,
+            LoginService.Settings settings) {
+        SubjectMachine<?, AccessView> stateMachine = stateMachines.of(AccessState.SUBJECT);
+        AccessWriter writer = new AccessWriter(runtime, log, stateMachine::view, gate);
+        AccessControl access = new AccessControl(stateMachine::view, writer);
+        LoginService logins = new LoginService(runtime, stateMachine, writer, settings);
+        return new AccountServices(
+                writer,
+                access,
+                logins,
+                new AccountService(stateMachine, writer, access, logins),
+                new AuditService(stateMachine, stateMachines.configs(), access),
+                stateMachine);
+    }
+
+    /** Returns what the comparison with the accounts of a database works with. */
+    public AccountSync.Cluster ofCluster(Supplier<CompletionStage<Void>> barrier) {
+        return new AccountSync.Cluster(stateMachine, writer, logins, barrier);
+    }
+}

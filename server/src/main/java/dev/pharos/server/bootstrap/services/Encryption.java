@@ -1,0 +1,153 @@
+package dev.pharos.server.bootstrap.services;
+
+import static dev.pharos.server.spi.StageFailures.await;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.encryption.EncryptionState;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Resource;
+import dev.pharos.core.review.ReviewState;
+import dev.pharos.server.api.encryption.EncryptionEndpoints;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.bootstrap.storage.DurableLog;
+import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.CommandWriter;
+import dev.pharos.server.service.DecisionLog;
+import dev.pharos.server.service.encryption.EncryptingLog;
+import dev.pharos.server.service.encryption.EncryptionService;
+import dev.pharos.server.service.encryption.EncryptionWorker;
+import dev.pharos.server.service.encryption.KeyFile;
+import dev.pharos.server.service.encryption.RequestContents;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.client.EncodedValue;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.FindingWatch;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.spi.finding.Phrase;
+import dev.pharos.server.spi.log.CommandLog;
+import dev.pharos.server.spi.store.ContentStore;
+import dev.pharos.server.spi.store.Decryption;
+import dev.pharos.server.state.StateMachines;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/**
+ * Assembles the encryption at rest, and reports secrets that are stored in clear or cannot be read.
+ * Without a key file nothing runs but that check, which looks at {@code cipher-} configurations
+ * alone.
+ */
+public final class Encryption implements AutoCloseable {
+    private static final String NAMES = ConfigKey.CIPHER + "*";
+    private static final Phrase EXAMPLE =
+            new Phrase("{count}, such as {name}", "{count} 个，例如 {name}");
+
+    /** Checks for which a secret may be in clear, or a key file half written, without a finding. */
+    private static final int LASTING_CHECKS = 2;
+
+    private final NodeRuntime runtime;
+    private final StateMachines state;
+    private final KeyFile keys;
+
+    private final List<Runnable> closing = new ArrayList<>();
+
+    /** Reads the keys. Order: before the state is restored, so that no reader gets cipher text. */
+    public Encryption(NodeRuntime runtime, Settings settings, StateMachines state) {
+        this.runtime = runtime;
+        this.state = state;
+        this.keys =
+                new KeyFile(
+                        Optional.of(settings.of(SettingKeys.ENCRYPTION_KEY_FILE))
+                                .filter(path -> !path.isEmpty())
+                                .map(Path::of));
+        keys.read();
+        await(state.configs().decryptWith(decryption()));
+    }
+
+    public Decryption decryption() {
+        return keys;
+    }
+
+    public CommandLog inFrontOf(CommandLog log) {
+        return new EncryptingLog(log, keys, state.of(EncryptionState.SUBJECT), state.configs());
+    }
+
+    /** Starts the checks and, with a key file, the conversions. Returns the endpoints. */
+    public Endpoints start(DurableLog log, AccessControl access, NodeInfo info) {
+        var service =
+                new EncryptionService(
+                        runtime,
+                        new CommandWriter(log.services(), access, new DecisionLog("config")),
+                        state.of(EncryptionState.SUBJECT),
+                        state.configs(),
+                        info.view(),
+                        keys);
+        if (keys.isSet()) {
+            List<ContentStore> stores = new ArrayList<>(log.contents());
+            stores.add(new RequestContents(log.services(), state.of(ReviewState.SUBJECT)));
+            var worker = new EncryptionWorker(service, stores);
+            worker.start();
+            closing.add(worker::close);
+        }
+        closing.add(
+                FindingWatch.start(runtime, info.findings(), LASTING_CHECKS, this::check)::close);
+        return new EncryptionEndpoints(service, log.database().isPresent());
+    }
+
+    private List<Findings.Finding> check() {
+        List<Findings.Finding> found = new ArrayList<>();
+        Map<ConfigKey, ConfigView> stored = state.configs().storedCiphers();
+        counted(FindingKind.CIPHER_IN_CLEAR, stored.values().stream(), KeyFile::isSecretInClear)
+                .ifPresent(found::add);
+        Stream<ConfigView> served =
+                stored.keySet().stream()
+                        .flatMap(key -> state.configs().find(key).stream())
+                        .map(EncodedValue::value);
+        counted(FindingKind.CIPHER_UNREADABLE, served, (_, content) -> !content.isReadable())
+                .ifPresent(found::add);
+        String setting = SettingKeys.ENCRYPTION_KEY_FILE.name();
+        keys.problem()
+                .ifPresent(
+                        problem -> found.add(FindingKind.KEY_FILE_UNUSABLE.at(setting, problem)));
+        String key = state.of(EncryptionState.SUBJECT).view().key();
+        if (!key.isEmpty() && !keys.ids().contains(key)) {
+            found.add(FindingKind.KEY_MISSING.at(setting, key));
+        }
+        return found;
+    }
+
+    private Optional<Findings.Finding> counted(
+            FindingKind kind,
+            Stream<ConfigView> views,
+            BiPredicate<ConfigKey, ConfigContent> condition) {
+        List<ConfigKey> names =
+                views.filter(
+                                view ->
+                                        view.contents().stream()
+                                                .anyMatch(
+                                                        content ->
+                                                                condition.test(
+                                                                        view.key(), content)))
+                        .map(ConfigView::key)
+                        .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        kind.at(NAMES, EXAMPLE.with(names.size(), names.getFirst()))
+                                .naming(
+                                        List.of(Resource.of(names.getFirst())),
+                                        kind.at(NAMES, names.size())));
+    }
+
+    @Override
+    public void close() {
+        closing.forEach(Runnable::run);
+    }
+}

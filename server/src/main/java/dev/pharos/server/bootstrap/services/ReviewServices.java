@@ -1,0 +1,109 @@
+package dev.pharos.server.bootstrap.services;
+
+import dev.pharos.core.config.ContentMapping;
+import dev.pharos.core.review.ReviewState;
+import dev.pharos.server.api.config.ConfigBodies;
+import dev.pharos.server.api.endpoint.Operation;
+import dev.pharos.server.api.review.DeliveryEndpoints;
+import dev.pharos.server.api.review.GrayEndpoints;
+import dev.pharos.server.api.review.ProtectionEndpoints;
+import dev.pharos.server.api.review.RequestEndpoints;
+import dev.pharos.server.api.transfer.ConfigTransfers;
+import dev.pharos.server.bootstrap.storage.DurableLog;
+import dev.pharos.server.service.CommandWriter;
+import dev.pharos.server.service.DecisionLog;
+import dev.pharos.server.service.config.ChangePlanner;
+import dev.pharos.server.service.config.ChangeWriter;
+import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.config.DeliveryService;
+import dev.pharos.server.service.config.NamespaceService;
+import dev.pharos.server.service.review.GrayService;
+import dev.pharos.server.service.review.LeftoverGrays;
+import dev.pharos.server.service.review.NamespaceGuard;
+import dev.pharos.server.service.review.ProtectionService;
+import dev.pharos.server.service.review.RequestGray;
+import dev.pharos.server.service.review.RequestPublisher;
+import dev.pharos.server.service.review.RequestService;
+import dev.pharos.server.service.review.ReviewLog;
+import dev.pharos.server.service.review.SafeguardCopy;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.client.ClientDirectory;
+import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
+import dev.pharos.server.spi.finding.FindingWatch;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.spi.store.DatabaseControl;
+import dev.pharos.server.state.StateMachines;
+import java.util.List;
+
+/** Services for changing configurations safely. */
+public record ReviewServices(
+        RequestService requests, ProtectionService protections, GrayService grays) {
+
+    /** A change that is in progress can look like a finding for one check. */
+    private static final int LASTING_CHECKS = 2;
+
+    static NamespaceGuard guard(
+            NodeRuntime runtime,
+            DurableLog log,
+            StateMachines stateMachines,
+            AccountServices accounts,
+            ContentMapping decryption) {
+        CommandWriter commands =
+                new CommandWriter(log.services(), accounts.access(), new DecisionLog("config"));
+        ReviewLog reviews =
+                new ReviewLog(runtime, commands, stateMachines.of(ReviewState.SUBJECT), decryption);
+        return new NamespaceGuard(
+                reviews,
+                new SafeguardCopy(reviews, log.database().map(DatabaseControl::safeguards)),
+                accounts.logins()::userOf,
+                () ->
+                        log.status().get().flatMap(RaftStatus::leader).isPresent()
+                                && log.servicesRefusal().get().isEmpty());
+    }
+
+    static ReviewServices of(
+            NamespaceGuard guard,
+            ConfigService configs,
+            NamespaceService namespaces,
+            boolean hasDatabase) {
+        ReviewLog log = guard.log();
+        ChangeWriter writer = new ChangeWriter(configs.editor());
+        ChangePlanner planner = new ChangePlanner(configs, configs.editor().rules());
+        return new ReviewServices(
+                new RequestService(
+                        log,
+                        guard,
+                        planner,
+                        writer,
+                        new RequestPublisher(log, planner, writer),
+                        new RequestGray(log, writer)),
+                new ProtectionService(log, guard, namespaces, hasDatabase),
+                new GrayService(configs, writer, guard));
+    }
+
+    /**
+     * Starts to copy the safeguards into the database, and to report lost safeguards and leftover
+     * gray releases.
+     */
+    public List<FindingWatch> watch(NodeRuntime runtime, Findings findings) {
+        LeftoverGrays leftovers =
+                new LeftoverGrays(grays.configs().editor().rules().stateMachine(), requests.gray());
+        return List.of(
+                FindingWatch.start(
+                        runtime, findings, LASTING_CHECKS, requests.guard().copy()::check),
+                FindingWatch.start(runtime, findings, LASTING_CHECKS, leftovers::check));
+    }
+
+    public List<Operation> operations(
+            ConfigService configs,
+            ClientDirectory clients,
+            ConfigTransfers transfers,
+            ConfigBodies bodies) {
+        return Operation.of(
+                "Changing safely",
+                new RequestEndpoints(requests, transfers, bodies),
+                new ProtectionEndpoints(protections),
+                new GrayEndpoints(grays),
+                new DeliveryEndpoints(new DeliveryService(configs, clients), requests));
+    }
+}

@@ -1,0 +1,98 @@
+package dev.pharos.server.bootstrap.settings;
+
+import dev.pharos.server.api.auth.HttpAuthenticator;
+import dev.pharos.server.auth.TokenKey;
+import dev.pharos.server.auth.TokenSigner;
+import dev.pharos.server.service.account.LoginService;
+import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Settings of logins, checked against the secrets that Nacos has published. */
+public record AuthSettings(Settings settings) {
+    /** Returns the settings of tokens. A key that everybody can know is not used. */
+    public LoginService.Settings tokens() {
+        String key = settings.of(SettingKeys.TOKEN_KEY);
+        return new LoginService.Settings(
+                TokenKey.isPublished(key) ? Optional.empty() : TokenKey.of(key),
+                settings.of(SettingKeys.TOKEN_LIFE));
+    }
+
+    /**
+     * Returns which callers need a login.
+     *
+     * @param operatorToken of the owner of the data folder
+     */
+    public HttpAuthenticator.Settings authentication(
+            Optional<HttpAuthenticator.Secret> operatorToken) {
+        String header = settings.of(SettingKeys.IDENTITY_KEY);
+        String value = settings.of(SettingKeys.IDENTITY_VALUE);
+        boolean isUsable =
+                !header.isBlank() && !value.isBlank() && !isPublishedIdentity(header, value);
+        return new HttpAuthenticator.Settings(
+                settings.of(SettingKeys.AUTH_CLIENTS),
+                settings.of(SettingKeys.AUTH_ADMIN),
+                settings.of(SettingKeys.AUTH_CONSOLE),
+                isUsable
+                        ? Optional.of(
+                                new HttpAuthenticator.Identity(
+                                        header, new HttpAuthenticator.Secret(value)))
+                        : Optional.empty(),
+                operatorToken);
+    }
+
+    /** The identity that sample files of Nacos had until 2.2.0. */
+    private static boolean isPublishedIdentity(String header, String value) {
+        return header.equalsIgnoreCase("serverIdentity") && value.equals("security");
+    }
+
+    /**
+     * Checks the key that signs tokens, if clients have to log in with them.
+     *
+     * @throws SettingException when it is too short, or Nacos has published it
+     */
+    public void require() throws SettingException {
+        String key = settings.of(SettingKeys.TOKEN_KEY);
+        if (key.isEmpty() || !settings.of(SettingKeys.AUTH_CLIENTS)) {
+            return;
+        }
+        if (TokenKey.isPublished(key)) {
+            throw new SettingException(
+                    SettingKeys.TOKEN_KEY
+                            + ": an example that Nacos has published, so anybody can make tokens"
+                            + " with it (expected: a secret of your own, or nothing: then the"
+                            + " cluster generates one)");
+        }
+        if (TokenKey.of(key).isEmpty()) {
+            throw new SettingException(
+                    SettingKeys.TOKEN_KEY
+                            + ": too short, or not in Base64 (expected: at least "
+                            + TokenSigner.KEY_MIN
+                            + " bytes in Base64, or nothing: then the cluster generates one)");
+        }
+    }
+
+    /** Returns notes on settings that are not used. */
+    public List<String> notes() {
+        String key = settings.of(SettingKeys.TOKEN_KEY);
+        List<String> notes = new ArrayList<>();
+        if (TokenKey.isPublished(key)) {
+            notes.add(
+                    SettingKeys.TOKEN_KEY
+                            + " is not used: it is an example that Nacos has published");
+        } else if (!key.isEmpty() && TokenKey.of(key).isEmpty()) {
+            notes.add(SettingKeys.TOKEN_KEY + " is not used: it is too short, or not in Base64");
+        }
+        if (isPublishedIdentity(
+                settings.of(SettingKeys.IDENTITY_KEY), settings.of(SettingKeys.IDENTITY_VALUE))) {
+            notes.add(
+                    SettingKeys.IDENTITY_KEY
+                            + " is not used: with its value it is an example that Nacos has"
+                            + " published");
+        }
+        return notes;
+    }
+}

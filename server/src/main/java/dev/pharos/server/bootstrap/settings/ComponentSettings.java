@@ -1,0 +1,290 @@
+package dev.pharos.server.bootstrap.settings;
+
+import dev.pharos.core.config.ConfigValidator;
+import dev.pharos.core.naming.InstanceOverride;
+import dev.pharos.core.naming.NamingValidator;
+import dev.pharos.server.api.grpc.GrpcLimits;
+import dev.pharos.server.api.http.AllowedOrigins;
+import dev.pharos.server.api.http.HttpLimits;
+import dev.pharos.server.cluster.raft.RaftSettings;
+import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
+import dev.pharos.server.cluster.replication.ReplicationSettings;
+import dev.pharos.server.push.PushSettings;
+import dev.pharos.server.service.config.ConfigWriter;
+import dev.pharos.server.service.naming.NamingWriter;
+import dev.pharos.server.service.naming.PatternSubscriptionService;
+import dev.pharos.server.service.retention.RetentionJob;
+import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.settings.SettingKey;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.AllowedNetworks;
+import dev.pharos.server.spi.log.StateMemoryLimits;
+import dev.pharos.server.state.StateSettings;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Converts the settings into one small record for each component. */
+public final class ComponentSettings {
+    private static final Duration NEVER = Duration.ofDays(36_500);
+
+    /** Instances may not have registered again yet when a node has just started. */
+    private static final Duration OVERRIDE_GRACE = Duration.ofMinutes(15);
+
+    private static final int PUSH_PERCENT_MIN = 5;
+    private static final int STATE_PERCENT_MAX = 80;
+    private static final int MEGA = 20;
+    private static final List<SettingKey<Long>> STATE_LIMITS =
+            List.of(
+                    SettingKeys.NAMING_MEMORY,
+                    SettingKeys.CONFIG_MEMORY,
+                    SettingKeys.HISTORY_MEMORY,
+                    SettingKeys.PUSH_MEMORY);
+    private static final List<SettingKey<Long>> HEAP_LIMITS =
+            Stream.concat(
+                            STATE_LIMITS.stream(),
+                            Stream.of(
+                                    SettingKeys.HTTP_INBOUND_MAX,
+                                    SettingKeys.GRPC_INBOUND_MAX,
+                                    SettingKeys.GRPC_UNREAD_MAX))
+                    .toList();
+    private static final long REQUEST_OVERHEAD_BYTES = 1 << 20;
+
+    private final Settings settings;
+
+    public ComponentSettings(Settings settings) {
+        this.settings = settings;
+    }
+
+    /** Returns the records of a node without any settings. */
+    public static ComponentSettings standard() {
+        return new ComponentSettings(Settings.standard());
+    }
+
+    public StateSettings state() {
+        return new StateSettings(
+                settings.of(SettingKeys.NAMING_QUEUE_MAX),
+                settings.of(SettingKeys.HEARTBEAT_CHECK_INTERVAL),
+                settings.of(SettingKeys.EMPTY_SERVICE_CLEAN)
+                        ? settings.of(SettingKeys.EMPTY_SERVICE_EXPIRY)
+                        : NEVER,
+                settings.of(SettingKeys.EXPIRE_INSTANCE),
+                settings.of(SettingKeys.RESTART_GRACE));
+    }
+
+    public AuthSettings auth() {
+        return new AuthSettings(settings);
+    }
+
+    public ReplicationSettings replication() {
+        return ReplicationSettings.of(
+                settings.of(SettingKeys.AWAY_GRACE),
+                settings.of(SettingKeys.INITIAL_STATE_TIMEOUT));
+    }
+
+    public PushSettings push() {
+        return new PushSettings(
+                settings.of(SettingKeys.PUSH_WINDOW_MIN),
+                settings.of(SettingKeys.PUSH_WINDOW_MAX),
+                settings.of(SettingKeys.PUSH_RETRY_MIN),
+                settings.of(SettingKeys.PUSH_RETRY_MAX),
+                settings.of(SettingKeys.PUSH_QUEUE_MAX),
+                new PushSettings.Memory(SettingKeys.PUSH_MEMORY.name(), pushMemory()));
+    }
+
+    public PatternSubscriptionService.Limits servicePatterns() {
+        return new PatternSubscriptionService.Limits(
+                settings.of(SettingKeys.SERVICE_PATTERNS_MAX),
+                settings.of(SettingKeys.SERVICE_MATCHES_MAX));
+    }
+
+    public PatternSubscriptionService.Limits configPatterns() {
+        return new PatternSubscriptionService.Limits(
+                settings.of(SettingKeys.CONFIG_PATTERNS_MAX),
+                settings.of(SettingKeys.CONFIG_MATCHES_MAX));
+    }
+
+    public HttpLimits http() {
+        return new HttpLimits(
+                new HttpLimits.Sizes(
+                        bytes(settings.of(SettingKeys.HTTP_HEAD_MAX)),
+                        bytes(settings.of(SettingKeys.HTTP_BODY_MAX)),
+                        inboundMax(SettingKeys.HTTP_INBOUND_MAX, SettingKeys.HTTP_BODY_MAX),
+                        memory(SettingKeys.HTTP_UNREAD_MAX)),
+                new HttpLimits.Timeouts(
+                        settings.of(SettingKeys.HTTP_IDLE_TIMEOUT),
+                        settings.of(SettingKeys.HTTP_REQUEST_TIMEOUT),
+                        settings.of(SettingKeys.HTTP_WRITE_TIMEOUT),
+                        settings.of(SettingKeys.HTTP_LINGER)),
+                new HttpLimits.Counts(
+                        settings.of(SettingKeys.HTTP_CONNECTIONS_MAX),
+                        settings.of(SettingKeys.HTTP_LONG_POLLS_MAX),
+                        settings.of(SettingKeys.HTTP_BLOCKING_MAX)));
+    }
+
+    public AllowedNetworks allowedNetworks() {
+        return AllowedNetworks.parse(settings.of(SettingKeys.ALLOWED_NETWORKS));
+    }
+
+    public AllowedOrigins origins() {
+        return AllowedOrigins.of(settings.of(SettingKeys.HTTP_ORIGINS));
+    }
+
+    public GrpcLimits grpc() {
+        return new GrpcLimits(
+                new GrpcLimits.InboundLimits(
+                        bytes(settings.of(SettingKeys.GRPC_MESSAGE_MAX)),
+                        settings.of(SettingKeys.GRPC_CALLS_MAX),
+                        settings.of(SettingKeys.GRPC_RESETS_MAX),
+                        bytes(settings.of(SettingKeys.GRPC_SETUP_MAX)),
+                        settings.of(SettingKeys.GRPC_PING_INTERVAL_MIN),
+                        inboundMax(SettingKeys.GRPC_INBOUND_MAX, SettingKeys.GRPC_MESSAGE_MAX),
+                        settings.of(SettingKeys.GRPC_MESSAGE_TIMEOUT)),
+                new GrpcLimits.OutboundLimits(
+                        settings.of(SettingKeys.GRPC_PUSHES_MAX),
+                        settings.of(SettingKeys.GRPC_UNACKED_MAX),
+                        settings.of(SettingKeys.GRPC_ANSWERS_MAX),
+                        memory(SettingKeys.GRPC_UNREAD_MAX)),
+                new GrpcLimits.Timeouts(
+                        settings.of(SettingKeys.GRPC_SETUP_TIMEOUT),
+                        settings.of(SettingKeys.GRPC_QUIET_AFTER_SETUP),
+                        settings.of(SettingKeys.GRPC_IDLE_TIMEOUT),
+                        settings.of(SettingKeys.GRPC_DETECTION_TIMEOUT),
+                        settings.of(SettingKeys.GRPC_ACK_TIMEOUT),
+                        settings.of(SettingKeys.GRPC_BLOCKED_TIMEOUT)));
+    }
+
+    public NamingValidator namingValidator() {
+        return new NamingValidator(settings.of(SettingKeys.METADATA_MAX));
+    }
+
+    public ConfigValidator configValidator() {
+        return new ConfigValidator(bytes(settings.of(SettingKeys.CONTENT_MAX)));
+    }
+
+    public RetentionJob.Retention retention() {
+        return new RetentionJob.Retention(
+                settings.of(SettingKeys.HISTORY_RETENTION),
+                settings.of(SettingKeys.HISTORY_VERSIONS),
+                new InstanceOverride.Retention(
+                        settings.of(SettingKeys.OVERRIDE_RETENTION).toMillis(),
+                        OVERRIDE_GRACE.toMillis(),
+                        settings.of(SettingKeys.UNUSED_OVERRIDES_MAX)));
+    }
+
+    /** The log of a group that this node is the only member of. */
+    public RaftSettings raft(Path folder, String self) {
+        return new RaftSettings(
+                new RaftMemberSettings(
+                        self,
+                        List.of(self),
+                        folder,
+                        settings.of(SettingKeys.ELECTION_TIMEOUT),
+                        settings.of(SettingKeys.ELECTION_DELAY_MAX)),
+                new RaftSettings.QueueLimits(
+                        settings.of(SettingKeys.LOG_QUEUE_MAX),
+                        settings.of(SettingKeys.LOG_QUEUE_SIZE_MAX)),
+                settings.of(SettingKeys.LOG_TIMEOUT),
+                new RaftSettings.SnapshotPolicy(
+                        settings.of(SettingKeys.SNAPSHOT_SIZE),
+                        settings.of(SettingKeys.SNAPSHOT_ENTRIES),
+                        settings.of(SettingKeys.SNAPSHOT_INTERVAL)));
+    }
+
+    public ConfigWriter.Limits configMemory() {
+        return new ConfigWriter.Limits(
+                SettingKeys.CONFIG_MEMORY.name(),
+                memory(SettingKeys.CONFIG_MEMORY),
+                memory(SettingKeys.HISTORY_MEMORY),
+                settings.of(SettingKeys.HISTORY_SIZE));
+    }
+
+    public NamingWriter.Limits namingMemory() {
+        return new NamingWriter.Limits(
+                SettingKeys.NAMING_MEMORY.name(),
+                memory(SettingKeys.NAMING_MEMORY),
+                new NamingWriter.Share(
+                        SettingKeys.CLIENT_SHARE.name(), settings.of(SettingKeys.CLIENT_SHARE)));
+    }
+
+    /** Returns the memory limits that a node with these settings has at this heap size. */
+    public StateMemoryLimits memory(long heapMax) {
+        return new StateMemoryLimits(
+                settings.memory(SettingKeys.CONFIG_MEMORY, heapMax),
+                settings.memory(SettingKeys.HISTORY_MEMORY, heapMax),
+                settings.memory(SettingKeys.NAMING_MEMORY, heapMax));
+    }
+
+    /**
+     * Checks that the configured memory limits fit into the heap and leave room for requests.
+     *
+     * @throws SettingException when a limit, or their sum, is too large
+     */
+    public void requireRoom(long heapMax) throws SettingException {
+        for (SettingKey<Long> key : HEAP_LIMITS) {
+            if (settings.of(key) >= heapMax) {
+                throw tooLarge(key + ": " + key.shown(settings.of(key)), "less than", heapMax);
+            }
+        }
+        long stateBytes = durableMemory() + pushMemory();
+        if (stateBytes > heapMax / 100 * STATE_PERCENT_MAX) {
+            String which =
+                    STATE_LIMITS.stream().map(SettingKey::name).collect(Collectors.joining(" + "));
+            String most = "at most " + STATE_PERCENT_MAX + " % of";
+            throw tooLarge(which + ": " + (stateBytes >> MEGA) + "MB together", most, heapMax);
+        }
+    }
+
+    private long durableMemory() {
+        ConfigWriter.Limits configs = configMemory();
+        return namingMemory().bytes() + configs.configs() + configs.historyRows();
+    }
+
+    /**
+     * Returns the memory limit of subscriptions. Its default shrinks when the other limits are
+     * larger than by default.
+     */
+    private long pushMemory() {
+        long limit = memory(SettingKeys.PUSH_MEMORY);
+        if (settings.of(SettingKeys.PUSH_MEMORY) > 0) {
+            return limit;
+        }
+        long percent = Runtime.getRuntime().maxMemory() / 100;
+        long left = percent * STATE_PERCENT_MAX - durableMemory();
+        return Math.clamp(left, percent * PUSH_PERCENT_MIN, limit);
+    }
+
+    private static SettingException tooLarge(String setting, String most, long heapMax) {
+        return new SettingException(
+                setting
+                        + " (expected: "
+                        + most
+                        + " the heap, which is "
+                        + (heapMax >> MEGA)
+                        + "MB; JVM_XMX sets its size, and 0 as value means a share of it)");
+    }
+
+    private long memory(SettingKey<Long> key) {
+        return settings.memory(key, Runtime.getRuntime().maxMemory());
+    }
+
+    /**
+     * Returns a limit for requests that are being received. Its default is a small part of the
+     * heap, because a form is decoded beside its bytes, but one request of maximum size always
+     * fits.
+     */
+    private long inboundMax(SettingKey<Long> all, SettingKey<Long> one) {
+        long limit = memory(all);
+        return settings.of(all) > 0
+                ? limit
+                : Math.max(limit, settings.of(one) + REQUEST_OVERHEAD_BYTES);
+    }
+
+    /** Converts a size whose setting is bounded below the largest int. */
+    private static int bytes(long size) {
+        return Math.toIntExact(size);
+    }
+}

@@ -1,0 +1,110 @@
+package dev.pharos.server.bootstrap.settings;
+
+import dev.pharos.server.ldap.LdapDirectory;
+import dev.pharos.server.ldap.LdapSettings;
+import dev.pharos.server.service.account.AccountService;
+import dev.pharos.server.service.account.LoginService;
+import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.settings.SettingKey;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.tls.NamedFile;
+import dev.pharos.server.tls.TrustFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Settings of logins by LDAP. They are checked only while those are on. */
+public record DirectorySettings(Settings settings) {
+    public boolean isOn() {
+        return settings.of(SettingKeys.AUTH_SYSTEM).equalsIgnoreCase("ldap");
+    }
+
+    /** Lets the users of the directory log in, if that is on. */
+    public void apply(LoginService logins, Findings findings) throws SettingException, IOException {
+        if (isOn()) {
+            logins.useDirectory(
+                    new LdapDirectory(ldap(), findings),
+                    settings.of(SettingKeys.LDAP_CASE_SENSITIVE));
+        }
+    }
+
+    /**
+     * Checks the settings before the start.
+     *
+     * @throws SettingException for the first one that cannot be used
+     */
+    public void require() throws SettingException {
+        if (isOn()) {
+            Optional<TrustFile> trusted = ldap().servers().trusted();
+            try {
+                if (trusted.isPresent()) {
+                    trusted.get().load();
+                }
+            } catch (IOException e) {
+                throw new SettingException(String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    private LdapSettings ldap() throws SettingException {
+        String urls =
+                checked(
+                        SettingKeys.LDAP_URL,
+                        text -> Stream.of(text.split("\\s+")).allMatch(LdapSettings::isUrl),
+                        "ldap://HOST:PORT or ldaps://HOST:PORT; several with blanks between them");
+        String trusted = settings.of(SettingKeys.LDAP_TRUSTED);
+        return new LdapSettings(
+                new LdapSettings.Servers(
+                        List.of(urls.split("\\s+")),
+                        settings.of(SettingKeys.LDAP_START_TLS),
+                        trusted.isEmpty() ? Optional.empty() : Optional.of(trustFile(trusted)),
+                        settings.of(SettingKeys.LDAP_BIND_DN), // AD also takes user@domain
+                        settings.of(SettingKeys.LDAP_BIND_PASSWORD),
+                        settings.of(SettingKeys.LDAP_TIMEOUT)),
+                checked(SettingKeys.LDAP_BASE, LdapSettings::isDn, "a DN, as dc=example,dc=org"),
+                checked(
+                        SettingKeys.LDAP_NAME_ATTRIBUTE,
+                        text -> text.matches("[A-Za-z][A-Za-z0-9-]*"),
+                        "an attribute, as uid or sAMAccountName"),
+                groups());
+    }
+
+    private static TrustFile trustFile(String path) {
+        return new TrustFile(new NamedFile(SettingKeys.LDAP_TRUSTED.name(), Path.of(path)), "");
+    }
+
+    private List<LdapSettings.Group> groups() throws SettingException {
+        List<LdapSettings.Group> groups = new ArrayList<>();
+        for (String pair : settings.of(SettingKeys.LDAP_ROLES).split("(?<!\\\\);", -1)) {
+            String[] parts = pair.strip().split("\\s*:\\s*", 2);
+            if (parts.length == 2
+                    && AccountService.isName(parts[0])
+                    && !parts[1].isEmpty()
+                    && LdapSettings.isDn(parts[1])) {
+                groups.add(new LdapSettings.Group(parts[0], parts[1]));
+            } else if (!pair.isBlank()) {
+                throw invalid(SettingKeys.LDAP_ROLES, pair, "ROLE:DN; several with ; between them");
+            }
+        }
+        return groups;
+    }
+
+    private String checked(SettingKey<String> key, Predicate<String> isValid, String expected)
+            throws SettingException {
+        String value = settings.of(key);
+        if (!isValid.test(value)) {
+            throw invalid(key, value, expected);
+        }
+        return value;
+    }
+
+    private static SettingException invalid(SettingKey<?> key, String value, String expected) {
+        return new SettingException(key + ": " + value + " (expected: " + expected + ")");
+    }
+}

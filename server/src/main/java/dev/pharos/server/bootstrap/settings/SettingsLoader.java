@@ -1,0 +1,187 @@
+package dev.pharos.server.bootstrap.settings;
+
+import dev.pharos.server.settings.LoadedSettings;
+import dev.pharos.server.settings.PropertiesFile;
+import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.settings.SettingKey;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.SettingSource;
+import dev.pharos.server.settings.SettingSource.Kind;
+import dev.pharos.server.settings.Settings;
+import dev.pharos.server.text.TextLines;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+
+/**
+ * Loads the settings of a node from files, the environment and the command line.
+ *
+ * @param start parsed command line
+ * @param home folder with {@code conf} and {@code logs}; empty for the current folder
+ */
+public record SettingsLoader(Arguments.Start start, Path home) {
+    private static final Path USUAL_FILE = Path.of("conf", "application.properties");
+
+    /** File for custom settings in Nacos' container image. */
+    private static final Path IMAGE_FILE = Path.of("init.d", "custom.properties");
+
+    private static final String MODE = "MODE";
+    private static final String SERVERS = "NACOS_SERVERS";
+    private static final List<SettingKey<String>> PATHS =
+            List.of(SettingKeys.CLUSTER_FILE, SettingKeys.LOGS_FOLDER);
+
+    /**
+     * Loads and validates all settings.
+     *
+     * @throws SettingException when the node cannot start with them
+     */
+    public LoadedSettings read() throws SettingException {
+        List<SettingSource> sources = new ArrayList<>();
+        if (start.script().isPresent()) {
+            sources.add(standalone("by startup.sh", false, Kind.SCRIPT));
+        }
+        if (!home.toString().isEmpty()) {
+            sources.add(folders());
+        }
+        Path usual = home.resolve(USUAL_FILE);
+        if (start.file().isPresent()) {
+            sources.add(PropertiesFile.read(Path.of(start.file().get())));
+        } else if (Files.exists(usual)) {
+            sources.add(PropertiesFile.read(usual));
+        }
+        if (Files.exists(home.resolve(IMAGE_FILE))) {
+            sources.add(PropertiesFile.read(home.resolve(IMAGE_FILE)));
+        }
+        Map<String, String> environment = System.getenv();
+        sources.add(new SettingSource("in the environment", environment, Kind.ENVIRONMENT));
+        if (start.script().isPresent()) {
+            sources.addAll(ofImage(environment));
+        }
+        sources.add(
+                new SettingSource(
+                        "by -D of the JVM",
+                        properties(System.getProperties()),
+                        Kind.SYSTEM_PROPERTIES));
+        sources.add(new SettingSource("on the command line", start.set(), Kind.COMMAND_LINE));
+        if (start.mode().isPresent()) {
+            sources.add(mode(start.mode().get(), "by -m", Kind.COMMAND_LINE));
+        }
+        LoadedSettings loaded = LoadedSettings.of(sources);
+        Settings settings = start.script().isPresent() ? atHome(loaded) : loaded.settings();
+        Path nodes = Path.of(settings.of(SettingKeys.CLUSTER_FILE));
+        if (settings.of(SettingKeys.STANDALONE)) {
+            return loaded.with(settings, unread(nodes));
+        }
+        if (settings.of(SettingKeys.MEMBER_LIST).isEmpty() && nodes.toFile().length() == 0) {
+            throw new SettingException(
+                    "the mode is cluster, and "
+                            + nodes
+                            + ", which lists the nodes, is missing or empty: to run one node alone,"
+                            + " "
+                            + start.script()
+                                    .map(script -> "type " + script + " -m standalone")
+                                    .orElse("leave out " + SettingKeys.STANDALONE + "=false"));
+        }
+        return loaded.with(settings, List.of());
+    }
+
+    /**
+     * Returns settings from the environment variables that the start script of Nacos' container
+     * image supports.
+     */
+    private static List<SettingSource> ofImage(Map<String, String> environment)
+            throws SettingException {
+        List<SettingSource> sources = new ArrayList<>();
+        String servers = environment.getOrDefault(SERVERS, "");
+        if (!servers.isBlank()) {
+            Map<String, String> list = Map.of(SettingKeys.MEMBER_LIST.name(), servers);
+            sources.add(
+                    new SettingSource(
+                            "by " + SERVERS + " in the environment", list, Kind.ENVIRONMENT));
+        }
+        String mode = environment.getOrDefault(MODE, "");
+        if (!mode.isBlank()) {
+            sources.add(mode(mode, "by " + MODE + " in the environment", Kind.ENVIRONMENT));
+        }
+        return sources;
+    }
+
+    private static SettingSource mode(String mode, String place, Kind kind)
+            throws SettingException {
+        return switch (mode.strip()) {
+            case "standalone" -> standalone(place, true, kind);
+            case "cluster" -> standalone(place, false, kind);
+            default ->
+                    throw new SettingException(
+                            "mode "
+                                    + mode
+                                    + " (expected: standalone or cluster; -m, or MODE in the"
+                                    + " environment)");
+        };
+    }
+
+    private static SettingSource standalone(String place, boolean value, Kind kind) {
+        Map<String, String> set = Map.of(SettingKeys.STANDALONE.name(), String.valueOf(value));
+        return new SettingSource(place, set, kind);
+    }
+
+    /**
+     * Resolves relative paths against the home folder, because the start script runs the node
+     * there.
+     */
+    private Settings atHome(LoadedSettings loaded) {
+        Settings settings = loaded.settings();
+        for (SettingKey<String> key : PATHS) {
+            String path = settings.of(key);
+            if (!path.isEmpty()) {
+                settings = settings.with(key, home.resolve(path).toString());
+            }
+        }
+        return settings;
+    }
+
+    /**
+     * Returns a note when a list of nodes exists although the node runs standalone and ignores it.
+     */
+    private static List<String> unread(Path nodes) throws SettingException {
+        try {
+            boolean lists =
+                    Files.exists(nodes)
+                            && TextLines.of(Files.readAllBytes(nodes)).lines().stream()
+                                    .anyMatch(line -> line.matches("\\s*[^#\\s].*"));
+            return lists
+                    ? List.of(
+                            nodes
+                                    + " lists nodes but is ignored, because this node runs"
+                                    + " standalone (to join them, use startup.sh -m cluster,"
+                                    + " or set nacos.standalone=false)")
+                    : List.of();
+        } catch (IOException e) {
+            throw new SettingException(nodes + " cannot be read: " + PropertiesFile.reason(e));
+        }
+    }
+
+    private SettingSource folders() {
+        Map<String, String> folders = new HashMap<>();
+        folders.put(
+                SettingKeys.CLUSTER_FILE.name(),
+                home.resolve(SettingKeys.CLUSTER_FILE.standard()).toString());
+        if (start.script().isPresent()) {
+            folders.put(SettingKeys.LOGS_FOLDER.name(), home.resolve("logs").toString());
+        }
+        return new SettingSource("by -D" + LoadedSettings.HOME, folders, Kind.SCRIPT);
+    }
+
+    private static Map<String, String> properties(Properties properties) {
+        Map<String, String> entries = new HashMap<>();
+        for (String name : properties.stringPropertyNames()) {
+            entries.put(name, properties.getProperty(name));
+        }
+        return entries;
+    }
+}

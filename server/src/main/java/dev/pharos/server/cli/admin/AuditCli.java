@@ -1,0 +1,56 @@
+package dev.pharos.server.cli.admin;
+
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.TextTable;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Command {@code audit}: shows who has changed what. */
+@Command(
+        name = "audit",
+        description = "Show who has changed what, newest first.",
+        footer = {"", "Examples:", "  pharos audit", "  pharos audit --last 500 --json"})
+public final class AuditCli implements Callable<Integer> {
+    @Mixin private TargetNode target = new TargetNode();
+    @Mixin private OutputFormat format = new OutputFormat();
+
+    @Option(
+            names = "--last",
+            defaultValue = "50",
+            paramLabel = "N",
+            description = "Number of changes; 50 by default.")
+    private int last;
+
+    @Override
+    public Integer call() throws IOException {
+        Map<String, String> page = Map.of("pageNo", "1", "pageSize", String.valueOf(last));
+        List<JsonObject> changes =
+                target.node().object("/v3/auth/audit", page).object("data").stream()
+                        .flatMap(data -> data.objects("pageItems").stream())
+                        .toList();
+        if (format.json()) {
+            format.print(json -> json.raw("changes", TargetNode.toJsonArray(changes)));
+            return 0;
+        }
+        TextTable table = new TextTable("TIME", "USER", "ADDRESS", "CHANGE");
+        for (JsonObject change : changes) {
+            Instant time = Instant.ofEpochMilli(change.number("time", 0));
+            table.row(
+                    time.truncatedTo(ChronoUnit.SECONDS).toString(),
+                    change.text("user", ""),
+                    change.text("ip", ""),
+                    change.text("change", ""));
+        }
+        table.print(format.out());
+        return 0;
+    }
+}

@@ -1,0 +1,228 @@
+package dev.pharos.server.cli.admin;
+
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.change.StoredConfigs;
+import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.TextTable;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Command {@code namespace}: lists, creates and protects namespaces. */
+@Command(
+        name = "namespace",
+        description =
+                "List, create and protect namespaces, and check the syntax of their contents.",
+        synopsisSubcommandLabel = "COMMAND",
+        footer = {
+            "",
+            "Examples:",
+            "  pharos namespace list",
+            "  pharos namespace create prod",
+            "  pharos namespace protect prod --exempt pipeline",
+            "  pharos namespace unprotect prod",
+            "  pharos namespace check-syntax test"
+        })
+public final class NamespaceCli {
+    private static final String PROTECTION = "/namespace/protection";
+    private static final String SYNTAX_CHECK = "/namespace/syntax-check";
+    private static final String ID = "The ID of the namespace.";
+
+    @Command(
+            description = "List the namespaces, and which are protected.",
+            footer = {"", "Examples:", "  pharos namespace list --json"})
+    int list(@Mixin TargetNode target, @Mixin OutputFormat format) throws IOException {
+        OpsClient ops = target.ops();
+        Map<String, JsonObject> created = new TreeMap<>();
+        new StoredConfigs(ops)
+                .namespaces()
+                .forEach(one -> created.put(Namespace.of(one.text("namespace", "")).id(), one));
+        Map<String, JsonObject> protections = new TreeMap<>();
+        ops.list(PROTECTION).forEach(one -> protections.put(one.text("namespaceId", ""), one));
+        Set<String> ids = new TreeSet<>(created.keySet());
+        ids.addAll(protections.keySet());
+        Set<String> checked = syntaxChecked(ops);
+        ids.addAll(checked);
+        JsonObject none = Json.parse("{}");
+        TextTable table =
+                new TextTable("ID", "NAME", "CONFIGS", "PROTECTED", "EXEMPT ROLES", "SYNTAX CHECK");
+        for (String id : ids) {
+            JsonObject one = created.getOrDefault(id, none);
+            JsonObject protection = protections.getOrDefault(id, none);
+            table.row(
+                    id,
+                    one.text("namespaceShowName", "-"),
+                    one.text("configCount", "-"),
+                    protection.text("color").map(color -> "yes, " + color).orElse("no"),
+                    String.join(", ", protection.texts("exemptRoles")),
+                    checked.contains(id) ? "yes" : "no");
+        }
+        format.table(table);
+        format.result(
+                json ->
+                        json.objects(
+                                "namespaces",
+                                ids,
+                                (to, id) -> {
+                                    JsonObject one = created.getOrDefault(id, none);
+                                    JsonObject protection = protections.getOrDefault(id, none);
+                                    to.text("namespaceId", id)
+                                            .text("name", one.text("namespaceShowName", ""))
+                                            .flag("protected", protections.containsKey(id))
+                                            .flag("checksSyntax", checked.contains(id))
+                                            .text("color", protection.text("color").orElse(null))
+                                            .texts("exemptRoles", protection.texts("exemptRoles"));
+                                    if (one.has("configCount")) {
+                                        to.number("configCount", one.number("configCount", 0));
+                                    }
+                                }));
+        return 0;
+    }
+
+    @Command(
+            description = "Create a namespace.",
+            footer = {"", "Examples:", "  pharos namespace create prod --name Production"})
+    int create(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Option(
+                            names = "--name",
+                            paramLabel = "TEXT",
+                            description = "Its name in the console; by default its ID.")
+                    Optional<String> name,
+            @Parameters(paramLabel = "ID", description = ID) String id)
+            throws IOException {
+        NodeClient node = target.node();
+        node.object(
+                node.send(
+                        "/v3/admin/core/namespace",
+                        Map.of(),
+                        Map.of("namespaceId", id, "namespaceName", name.orElse(id))));
+        format.line("created the namespace " + id);
+        format.result(json -> json.text("namespaceId", id));
+        return 0;
+    }
+
+    @Command(
+            description =
+                    "Refuse direct writes in a namespace: changes then need a request that a second"
+                            + " user approves.",
+            footer = {
+                "",
+                "Examples:",
+                "  pharos namespace protect prod",
+                "  pharos namespace protect prod --color orange --exempt pipeline",
+                "  pharos namespace protect prod --exempt ''       no role is exempt any more"
+            })
+    int protect(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Option(
+                            names = "--color",
+                            paramLabel = "NAME",
+                            description =
+                                    "In the console: red (default), orange, purple, blue or green.")
+                    Optional<String> color,
+            @Option(
+                            names = "--exempt",
+                            paramLabel = "ROLE",
+                            description =
+                                    "Role whose users may write directly; may be repeated. Replaces"
+                                            + " the earlier roles.")
+                    @Nullable List<String> roles,
+            @Parameters(paramLabel = "ID", description = ID) String id)
+            throws IOException {
+        OpsClient ops = target.ops();
+        new StoredConfigs(ops).requireKnown(Namespace.of(id));
+        Map<String, String> form = new TreeMap<>(Map.of("namespaceId", id));
+        color.ifPresent(name -> form.put("color", name));
+        if (roles != null) {
+            form.put("exemptRoles", String.join(",", roles));
+        }
+        List<String> notices =
+                ops.change("PUT", PROTECTION, form, "namespace list")
+                        .object("data")
+                        .map(data -> data.texts("notices"))
+                        .orElse(List.of());
+        format.line("protected " + id + ": changes need a request that a second user approves");
+        notices.forEach(notice -> format.line("- " + notice));
+        format.result(
+                json ->
+                        json.text("namespaceId", id)
+                                .flag("protected", true)
+                                .texts("notices", notices));
+        return 0;
+    }
+
+    @Command(
+            description = "Allow direct writes in a namespace again.",
+            footer = {"", "Examples:", "  pharos namespace unprotect prod"})
+    int unprotect(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Parameters(paramLabel = "ID", description = ID) String id)
+            throws IOException {
+        target.ops().change("DELETE", PROTECTION, Map.of("namespaceId", id), "namespace list");
+        format.line(id + " is no longer protected: changes need no approval");
+        format.result(json -> json.text("namespaceId", id).flag("protected", false));
+        return 0;
+    }
+
+    @Command(
+            name = "check-syntax",
+            description =
+                    "Refuse YAML, JSON, XML and properties that do not parse, also from clients and"
+                            + " the APIs of Nacos.",
+            footer = {
+                "",
+                "Examples:",
+                "  pharos namespace check-syntax test",
+                "  pharos namespace check-syntax test --off"
+            })
+    int checkSyntax(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Option(names = "--off", description = "Accept any content again.") boolean isOff,
+            @Parameters(paramLabel = "ID", description = ID) String id)
+            throws IOException {
+        target.ops()
+                .change(
+                        isOff ? "DELETE" : "PUT",
+                        SYNTAX_CHECK,
+                        Map.of("namespaceId", id),
+                        "namespace list");
+        format.line(
+                isOff
+                        ? id + " no longer checks the syntax of direct writes"
+                        : id
+                                + " now refuses contents that do not parse, on every API. Stored"
+                                + " contents stay as they are");
+        format.result(json -> json.text("namespaceId", id).flag("checksSyntax", !isOff));
+        return 0;
+    }
+
+    /**
+     * Returns the namespaces that check the syntax. A node of release 0.3.0 has no such endpoint,
+     * and no such namespaces.
+     */
+    private static Set<String> syntaxChecked(OpsClient ops) throws IOException {
+        return ops.listIfSupported(SYNTAX_CHECK).stream()
+                .map(one -> one.text("namespaceId", ""))
+                .collect(Collectors.toSet());
+    }
+}

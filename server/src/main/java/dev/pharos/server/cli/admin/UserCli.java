@@ -1,0 +1,187 @@
+package dev.pharos.server.cli.admin;
+
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.service.account.AccountService;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Command {@code user}: lists, adds, resets and removes users. */
+@Command(
+        name = "user",
+        description = {
+            "List, add, reset and remove users.",
+            "Whoever can read the data folder of a node needs no password for this."
+        },
+        synopsisSubcommandLabel = "COMMAND",
+        footer = {
+            "",
+            "Examples:",
+            "  pharos user list",
+            "  pharos user add ann --role developers",
+            "  pharos user add root --admin",
+            "  pharos user reset nacos",
+            "  pharos user remove ann"
+        })
+public final class UserCli {
+    private static final String USERS = "/v1/auth/users";
+    private static final String ROLES = "/v1/auth/roles";
+
+    /** Password of a user: from standard input, or a random one that is printed. */
+    static final class Password {
+        @Option(
+                names = "--password-stdin",
+                description =
+                        "Read the password from standard input; otherwise a random one is made.")
+        private boolean isRead;
+
+        String choose() throws IOException {
+            if (!isRead) {
+                return AccountService.randomPassword();
+            }
+            String line =
+                    new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
+                            .readLine();
+            if (line == null || line.isEmpty()) {
+                throw new IOException("--password-stdin: no password in standard input");
+            }
+            return line;
+        }
+
+        void print(OutputFormat format, String name, String password) {
+            if (format.json()) {
+                format.print(
+                        json -> {
+                            json.text("username", name);
+                            if (!isRead) {
+                                json.text("password", password);
+                            }
+                        });
+            } else {
+                format.out().println("user " + name + (isRead ? "" : ", password " + password));
+            }
+        }
+    }
+
+    @Command(description = "List all users with their roles.")
+    int list(@Mixin TargetNode target, @Mixin OutputFormat format) throws IOException {
+        NodeClient node = target.node();
+        Map<String, List<String>> users = new TreeMap<>();
+        Map<String, String> all = Map.of("search", "accurate");
+        for (JsonObject user : node.pages(USERS, all, "pageItems")) {
+            users.put(user.text("username", ""), new ArrayList<>());
+        }
+        for (JsonObject role : node.pages(ROLES, all, "pageItems")) {
+            users.computeIfAbsent(role.text("username", ""), _ -> new ArrayList<>())
+                    .add(role.text("role", ""));
+        }
+        if (format.json()) {
+            format.print(
+                    json ->
+                            json.array(
+                                    "users",
+                                    users.entrySet(),
+                                    (array, user) ->
+                                            array.element(
+                                                    one ->
+                                                            one.text("username", user.getKey())
+                                                                    .texts(
+                                                                            "roles",
+                                                                            user.getValue()))));
+        } else {
+            TextTable table = new TextTable("USER", "ROLES");
+            users.forEach((name, roles) -> table.row(name, String.join(", ", roles)));
+            table.print(format.out());
+        }
+        return 0;
+    }
+
+    @Command(description = "Add a user, and print the password.")
+    int add(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Mixin Password password,
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--admin", description = "Make the user an administrator.")
+                    boolean admin,
+            @Option(
+                            names = "--role",
+                            paramLabel = "ROLE",
+                            description = "Give the user this role; can be repeated.")
+                    List<String> roles)
+            throws IOException {
+        NodeClient node = target.node();
+        String chosen = password.choose();
+        expect(node, node.send(USERS, Map.of(), Map.of("username", name, "password", chosen)));
+        List<String> granted = new ArrayList<>(roles == null ? List.of() : roles);
+        if (admin) {
+            granted.add("ROLE_ADMIN");
+        }
+        for (String role : granted) {
+            NodeClient.Response response =
+                    node.send(ROLES, Map.of(), Map.of("role", role, "username", name));
+            if (!response.isSuccess()) {
+                // otherwise the user would remain, with a password that nobody has seen
+                node.delete(USERS, Map.of("username", name));
+                throw node.refused(response);
+            }
+        }
+        password.print(format, name, chosen);
+        return 0;
+    }
+
+    @Command(description = "Give a user a new password, and print it.")
+    int reset(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Mixin Password password,
+            @Parameters(paramLabel = "NAME") String name)
+            throws IOException {
+        NodeClient node = target.node();
+        String chosen = password.choose();
+        expect(node, node.put(USERS, Map.of("username", name, "newPassword", chosen)));
+        password.print(format, name, chosen);
+        return 0;
+    }
+
+    @Command(description = "Remove a user. The last administrator cannot be removed.")
+    int remove(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Parameters(paramLabel = "NAME") String name)
+            throws IOException {
+        NodeClient node = target.node();
+        Map<String, String> same = Map.of("search", "accurate", "username", name);
+        if (node.pages(USERS, same, "pageItems").isEmpty()) {
+            format.err().println("pharos: there is no user " + name);
+            return CliMain.NEGATIVE;
+        }
+        expect(node, node.delete(USERS, Map.of("username", name)));
+        if (format.json()) {
+            format.print(json -> json.text("removed", name));
+        } else {
+            format.out().println("removed user " + name);
+        }
+        return 0;
+    }
+
+    private static void expect(NodeClient node, NodeClient.Response response) throws IOException {
+        if (!response.isSuccess()) {
+            throw node.refused(response);
+        }
+    }
+}

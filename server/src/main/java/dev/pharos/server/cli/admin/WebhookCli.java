@@ -1,0 +1,223 @@
+package dev.pharos.server.cli.admin;
+
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.TextTable;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Command {@code webhook}: lists, adds, changes, removes and tests webhooks. */
+@Command(
+        name = "webhook",
+        description = "Tell a chat or a program of publications, requests, outages and findings.",
+        synopsisSubcommandLabel = "COMMAND",
+        footer = {
+            "",
+            "Examples:",
+            "  pharos webhook add ci https://ci.example.com/hook --secret-stdin < key",
+            "  pharos webhook add ops \"$URL\" --format dingtalk --events service,finding",
+            "  pharos webhook test ops",
+            "  pharos webhook change ops --namespaces prod --language zh",
+            "  pharos webhook list",
+            "  pharos webhook remove ops"
+        })
+public final class WebhookCli {
+    private static final String PATH = "/v3/admin/ops/webhook";
+    private static final String URL =
+            "URL of the receiver; - reads it from standard input, before the secret.";
+
+    /** Options of a webhook. */
+    static final class Values {
+        @Option(
+                names = "--format",
+                paramLabel = "FORMAT",
+                description = "json (at first), dingtalk, feishu, wecom or slack.")
+        private @Nullable String format;
+
+        @Option(
+                names = "--events",
+                paramLabel = "LIST",
+                description = "Some of config, request, service, finding; at first all.")
+        private @Nullable String events;
+
+        @Option(
+                names = "--namespaces",
+                paramLabel = "LIST",
+                description = "Only events of these namespaces, and findings; empty for all.")
+        private @Nullable String namespaces;
+
+        @Option(
+                names = "--language",
+                paramLabel = "LANGUAGE",
+                description = "Of chat messages: en (at first) or zh.")
+        private @Nullable String language;
+
+        @Option(
+                names = "--secret-stdin",
+                description = "Read the secret that signs messages from standard input.")
+        private boolean readsSecret;
+
+        Map<String, String> form(String name, @Nullable String url) throws IOException {
+            BufferedReader in =
+                    new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+            Map<String, String> form = new TreeMap<>(Map.of("name", name));
+            putIfGiven(form, "url", "-".equals(url) ? line(in, "URL") : url);
+            putIfGiven(form, "secret", readsSecret ? line(in, "secret") : null);
+            putIfGiven(form, "format", format);
+            putIfGiven(form, "events", events);
+            putIfGiven(form, "namespaces", namespaces);
+            putIfGiven(form, "language", language);
+            return form;
+        }
+
+        private static void putIfGiven(
+                Map<String, String> form, String name, @Nullable String value) {
+            if (value != null) {
+                form.put(name, value);
+            }
+        }
+
+        private static String line(BufferedReader in, String what) throws IOException {
+            String line = in.readLine();
+            if (line == null || line.isBlank()) {
+                throw new IOException("no " + what + " in standard input");
+            }
+            return line;
+        }
+    }
+
+    @Command(description = "List all webhooks with the state of their deliveries.")
+    int list(@Mixin TargetNode target, @Mixin OutputFormat format) throws IOException {
+        List<JsonObject> webhooks = target.node().object(PATH, Map.of()).objects("data");
+        if (format.json()) {
+            format.print(json -> json.raw("webhooks", TargetNode.toJsonArray(webhooks)));
+            return 0;
+        }
+        TextTable table =
+                new TextTable(
+                        "NAME",
+                        "TO",
+                        "FORMAT",
+                        "EVENTS",
+                        "NAMESPACES",
+                        "WAITING",
+                        "DROPPED",
+                        "LAST SUCCESS",
+                        "LAST FAILURE");
+        for (JsonObject one : webhooks) {
+            table.row(
+                    one.text("name", ""),
+                    one.text("origin", ""),
+                    one.text("format", "") + (one.flag("signed", false) ? ", signed" : ""),
+                    String.join(",", one.texts("events")),
+                    one.texts("namespaces").isEmpty()
+                            ? "all"
+                            : String.join(",", one.texts("namespaces")),
+                    Long.toString(one.number("waiting", 0)),
+                    Long.toString(one.number("dropped", 0)),
+                    time(one.number("lastSuccessAt", 0)),
+                    (time(one.number("lastFailureAt", 0)) + " " + one.text("lastFailure", ""))
+                            .strip());
+        }
+        table.print(format.out());
+        return 0;
+    }
+
+    private static String time(long millis) {
+        return millis == 0 ? "never" : Instant.ofEpochSecond(millis / 1000).toString();
+    }
+
+    @Command(description = "Add a webhook.")
+    int add(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Mixin Values values,
+            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "URL", description = URL) String url)
+            throws IOException {
+        NodeClient node = target.node();
+        node.object(node.send(PATH, Map.of(), values.form(name, url)));
+        return done(format, "added", name);
+    }
+
+    @Command(description = "Change the given values of a webhook; the others stay.")
+    int change(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Mixin Values values,
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--url", paramLabel = "URL", description = URL) @Nullable String url,
+            @Option(names = "--no-secret", description = "Sign messages no longer.")
+                    boolean dropsSecret)
+            throws IOException {
+        Map<String, String> form = values.form(name, url);
+        if (dropsSecret && form.put("secret", "") != null) {
+            throw new IOException("--no-secret and --secret-stdin exclude each other");
+        }
+        NodeClient node = target.node();
+        node.object(node.put(PATH, form));
+        return done(format, "changed", name);
+    }
+
+    @Command(description = "Remove a webhook, with the events that wait for it.")
+    int remove(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Parameters(paramLabel = "NAME") String name)
+            throws IOException {
+        NodeClient node = target.node();
+        if (node.object(PATH, Map.of()).objects("data").stream()
+                .noneMatch(one -> one.text("name", "").equals(name))) {
+            format.err().println("pharos: there is no webhook " + name);
+            return CliMain.NEGATIVE;
+        }
+        node.object(node.delete(PATH, Map.of("name", name)));
+        return done(format, "removed", name);
+    }
+
+    @Command(description = "Send a test message now; exits with 1 if it is not accepted.")
+    int test(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Parameters(paramLabel = "NAME") String name)
+            throws IOException {
+        NodeClient node = target.node();
+        JsonObject result =
+                node.object(node.send(PATH + "/test", Map.of(), Map.of("name", name)))
+                        .object("data")
+                        .orElseThrow(() -> new IOException("the answer of the node has no result"));
+        boolean isDelivered = result.flag("delivered", false);
+        if (format.json()) {
+            format.print(json -> json.members(result));
+        } else if (isDelivered) {
+            format.out().println("the receiver of " + name + " has accepted the message");
+        } else {
+            format.err().println("pharos: not delivered: " + result.text("failure", ""));
+        }
+        return isDelivered ? 0 : CliMain.NEGATIVE;
+    }
+
+    private static int done(OutputFormat format, String verb, String name) {
+        if (format.json()) {
+            format.print(json -> json.text(verb, name));
+        } else {
+            format.out().println(verb + " webhook " + name);
+        }
+        return 0;
+    }
+}

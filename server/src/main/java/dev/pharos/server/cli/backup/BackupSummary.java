@@ -1,0 +1,130 @@
+package dev.pharos.server.cli.backup;
+
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.review.Safeguard;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.cluster.raft.snapshot.BackupFile;
+import dev.pharos.server.cluster.raft.snapshot.NodeSnapshotSource;
+import dev.pharos.server.files.FileUtils;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Contents of a backup that can be restored.
+ *
+ * @param unreadable history rows whose bodies were damaged before the backup was taken
+ */
+record BackupSummary(
+        long bytes,
+        BackupFile.Contents contents,
+        NodeSnapshotSource.Counts counts,
+        List<HistoryRow> unreadable,
+        List<Safeguard> safeguards) {
+    /**
+     * Reads and checks a whole backup.
+     *
+     * @throws IOException when it cannot be restored
+     */
+    static BackupSummary of(Path backup) throws IOException {
+        if (!Files.isRegularFile(backup)) {
+            throw new IOException("there is no file " + backup);
+        }
+        Path folder = Files.createTempDirectory("pharos-backup");
+        try {
+            BackupFile.Contents contents = BackupFile.unpack(backup, folder);
+            return new BackupSummary(
+                    Files.size(backup),
+                    contents,
+                    NodeSnapshotSource.countContents(folder),
+                    NodeSnapshotSource.unreadable(folder),
+                    NodeSnapshotSource.safeguards(folder));
+        } finally {
+            FileUtils.delete(folder);
+        }
+    }
+
+    /**
+     * Fails when history is missing.
+     *
+     * @param title description of the backup with its name, for the message
+     * @throws IOException naming the missing part of the history
+     */
+    void requireComplete(String title) throws IOException {
+        if (!unreadable.isEmpty()) {
+            HistoryRow first = unreadable.getFirst();
+            throw new IOException(
+                    title
+                            + " is incomplete: "
+                            + unreadable.size()
+                            + " of "
+                            + counts.history()
+                            + " history rows cannot be read, the first is "
+                            + first.number()
+                            + " of "
+                            + first.key()
+                            + " (everything else can be restored; an older backup may have these"
+                            + " rows)");
+        }
+    }
+
+    /**
+     * Names the safeguards of the backup. A restore ends the safeguards that were set after the
+     * backup, and the operator has to know that.
+     */
+    String describeSafeguards() {
+        return "protected namespaces in this backup: "
+                + namespaces(Safeguard.Kind.PROTECTION)
+                + "; namespaces with a syntax check: "
+                + namespaces(Safeguard.Kind.SYNTAX_CHECK)
+                + ". If you have added any since the backup, set them again after the start";
+    }
+
+    private String namespaces(Safeguard.Kind kind) {
+        List<String> ids =
+                safeguards.stream()
+                        .filter(one -> one.kind() == kind)
+                        .map(one -> one.namespace().id())
+                        .toList();
+        return ids.isEmpty() ? "none" : String.join(", ", ids);
+    }
+
+    void print(OutputFormat format, String title, Path file) {
+        if (format.json()) {
+            format.print(json -> members(json, file));
+            return;
+        }
+        format.out().println(title + " " + file);
+        TextTable table =
+                new TextTable("TAKEN", Instant.ofEpochMilli(contents.atMillis()).toString());
+        List.of(
+                        List.of("REVISION", counts.revision()),
+                        List.of("CONFIGURATIONS", counts.configs()),
+                        List.of("HISTORY", counts.history()),
+                        List.of("NAMESPACES", counts.namespaces()),
+                        List.of("SERVICES", counts.services()),
+                        List.of("INSTANCES", counts.instances()),
+                        List.of("BYTES", bytes))
+                .forEach(row -> table.row(row.getFirst().toString(), row.getLast().toString()));
+        table.row("SHA-256", contents.digest());
+        table.print(format.out());
+    }
+
+    private void members(JsonWriter json, Path file) {
+        json.text("file", file.toString())
+                .text("taken", Instant.ofEpochMilli(contents.atMillis()).toString())
+                .number("revision", counts.revision())
+                .number("index", contents.index())
+                .number("configurations", counts.configs())
+                .number("history", counts.history())
+                .number("namespaces", counts.namespaces())
+                .number("services", counts.services())
+                .number("instances", counts.instances())
+                .number("bytes", bytes)
+                .text("sha256", contents.digest());
+    }
+}

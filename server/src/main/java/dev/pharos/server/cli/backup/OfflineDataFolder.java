@@ -1,0 +1,89 @@
+package dev.pharos.server.cli.backup;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
+import dev.pharos.server.cluster.raft.OfflineLogCopy;
+import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.folder.DataFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.OptionalLong;
+
+/**
+ * Provides the state of a stopped node for a backup. A standalone node's folder is used directly.
+ * For a node of a cluster, a temporary copy is used, because opening the original log would let the
+ * node vote and write without the other nodes.
+ */
+public final class OfflineDataFolder implements AutoCloseable {
+    private static final String COPY = "backup-copy";
+
+    private final String id;
+    private final Path own;
+    private final Path log;
+    private final OptionalLong omittedEntries;
+
+    private OfflineDataFolder(String id, Path own, Path log, OptionalLong left) {
+        this.id = id;
+        this.own = own;
+        this.log = log;
+        this.omittedEntries = left;
+    }
+
+    /**
+     * Opens the state in a data folder, which the caller keeps open.
+     *
+     * @param whole whether to include the entries at the end of the log that were not known to be
+     *     committed
+     * @throws IOException when the folder has no readable state
+     */
+    public static OfflineDataFolder of(DataFolder folder, boolean whole) throws IOException {
+        String id = folder.nodeId(new SecureRandom());
+        Path own = folder.log();
+        if (ClusterRuntime.isStandalone(folder.clusterState(), new NodeId(id))) {
+            return new OfflineDataFolder(id, own, own, OptionalLong.empty());
+        }
+        Path copy = folder.path().resolve(COPY);
+        Path log = copy.resolve(own.getFileName());
+        FileUtils.delete(copy); // left by a killed process
+        try {
+            long left = OfflineLogCopy.write(own, log, id, whole);
+            return new OfflineDataFolder(id, own, log, OptionalLong.of(left));
+        } catch (IOException e) {
+            FileUtils.delete(copy);
+            throw withOriginalPath(e, log, own);
+        }
+    }
+
+    /** Returns the id of the node. */
+    String id() {
+        return id;
+    }
+
+    /** Returns the folder of its log, or of the copy. */
+    Path log() {
+        return log;
+    }
+
+    /** Returns the number of log entries left out at the end; empty for a standalone node. */
+    public OptionalLong omittedEntries() {
+        return omittedEntries;
+    }
+
+    /** Replaces the path of the temporary copy in an error by the original path. */
+    IOException withOriginalPath(IOException failure) {
+        return withOriginalPath(failure, log, own);
+    }
+
+    private static IOException withOriginalPath(IOException failure, Path copy, Path own) {
+        String message = String.valueOf(failure.getMessage());
+        return new IOException(message.replace(copy.toString(), own.toString()), failure);
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (omittedEntries.isPresent()) {
+            FileUtils.delete(own.resolveSibling(COPY));
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package dev.pharos.server.cli.backup;
+
+import dev.pharos.server.bootstrap.node.NodeComponents;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
+import dev.pharos.server.bootstrap.settings.ComponentSettings;
+import dev.pharos.server.bootstrap.storage.DurableLog;
+import dev.pharos.server.bootstrap.storage.DurableStorage;
+import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.metrics.Meters;
+import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.settings.LoadedSettings;
+import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.spi.log.BackupSource;
+import dev.pharos.server.spi.store.ConfigHistoryStore;
+import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.NamingStateMachine;
+import dev.pharos.server.state.StateMachines;
+import dev.pharos.server.state.SubjectMachine;
+import dev.pharos.server.storage.ConflictException;
+import dev.pharos.server.storage.ConflictPolicy;
+import java.io.IOException;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
+
+/** Node without sockets that loads the state of a stopped node for a backup. */
+public final class OfflineNode implements AutoCloseable {
+    private final SystemRuntime runtime;
+    private final DurableStorage storage;
+    private final DurableLog log;
+
+    private OfflineNode(SystemRuntime runtime, DurableStorage storage, DurableLog log) {
+        this.runtime = runtime;
+        this.storage = storage;
+        this.log = log;
+    }
+
+    /**
+     * Loads the state of a folder. Blocks.
+     *
+     * @param folder stays open until this is closed
+     * @throws IOException when the folder is damaged
+     */
+    public static OfflineNode open(OfflineDataFolder folder) throws IOException {
+        return open(folder, components -> components);
+    }
+
+    /**
+     * Loads the state of a folder, with the configurations where the settings say.
+     *
+     * @param data the whole data folder
+     * @param policy applies when the folder and the database have different configurations
+     */
+    public static OfflineNode open(
+            OfflineDataFolder folder, DataFolder data, LoadedSettings loaded, ConflictPolicy policy)
+            throws IOException {
+        return open(
+                folder,
+                components -> {
+                    try {
+                        return components.withConfiguredStorage(loaded, data, policy);
+                    } catch (SettingException e) {
+                        throw new IOException(e.getMessage(), e);
+                    }
+                });
+    }
+
+    private interface Storage {
+        NodeComponents choose(NodeComponents components) throws IOException;
+    }
+
+    private static OfflineNode open(OfflineDataFolder folder, Storage choice) throws IOException {
+        SystemRuntime runtime = new SystemRuntime(OfflineNode::broken);
+        Optional<ConfigHistoryStore> history = Optional.empty();
+        try {
+            ComponentSettings components = ComponentSettings.standard();
+            Meters meters = Meters.of("");
+            PushDispatcher dispatcher =
+                    new PushDispatcher(runtime, components.push(), meters.push());
+            DurableStorage storage =
+                    choice.choose(NodeComponents.disk(components.raft(folder.log(), folder.id())))
+                            .storageFactory()
+                            .open();
+            history = Optional.of(storage.historyStore());
+            StateMachines state =
+                    new StateMachines(
+                            new NamingStateMachine(runtime, components.state(), dispatcher),
+                            new ConfigStateMachine(
+                                    runtime,
+                                    components.state(),
+                                    dispatcher,
+                                    storage.historyStore()),
+                            SubjectMachine.of(
+                                    runtime, components.state(), storage.subjects().all()));
+            state.announceChanges(false);
+            return new OfflineNode(runtime, storage, storage.start(runtime, state, meters.log()));
+        } catch (IOException e) {
+            history.ifPresent(ConfigHistoryStore::close);
+            runtime.close();
+            throw e instanceof ConflictException ? e : folder.withOriginalPath(e);
+        }
+    }
+
+    public BackupSource backups() {
+        return log.backups();
+    }
+
+    @Override
+    public void close() {
+        log.commands().close();
+        storage.historyStore().close();
+        runtime.close();
+    }
+
+    private static void broken(String loop, Throwable failure) {
+        LoggerFactory.getLogger(OfflineNode.class).error("internal error: loop={}", loop, failure);
+    }
+}

@@ -1,0 +1,112 @@
+package dev.pharos.server.cli.backup;
+
+import dev.pharos.server.backup.BackupRestorer;
+import dev.pharos.server.backup.PendingRestore;
+import dev.pharos.server.cli.options.DataFolderOption;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.storage.RestorePolicy;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Command {@code restore}: checks a backup or restores it into a data folder. */
+@Command(
+        name = "restore",
+        description = {
+            "Restore a backup into the data folder of a stopped node, or only check the file.",
+            "A node that then starts on this folder forms a new cluster. If its settings name a"
+                    + " database, the start writes the configurations there. A database that has"
+                    + " others needs --force or --keep-database; the versions that --force replaces"
+                    + " stay in its history."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  pharos restore /backups/pharos.backup --verify",
+            "  pharos restore /backups/pharos.backup --data /var/lib/pharos",
+            "  pharos restore /backups/pharos.backup --force"
+        })
+public final class RestoreCli implements Callable<Integer> {
+    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private DataFolderOption data = new DataFolderOption();
+
+    @Parameters(paramLabel = "FILE", description = "A file written by pharos backup.")
+    private Path file = Path.of("");
+
+    @Option(names = "--verify", description = "Only check the file and print what it contains.")
+    private boolean verify;
+
+    @Option(
+            names = "--force",
+            description = "Move existing data in the folder aside, and replace that of a database.")
+    private boolean force;
+
+    @Option(
+            names = "--keep-database",
+            description =
+                    "Leave the configurations and accounts in the database as they are. The users,"
+                            + " roles and permissions of the backup are not restored.")
+    private boolean keepsDatabase;
+
+    @Override
+    public Integer call() throws IOException {
+        BackupSummary backupSummary = BackupSummary.of(file);
+        if (verify) {
+            backupSummary.requireComplete(file.toString());
+            backupSummary.print(format, "whole:", file);
+            return 0;
+        }
+        try (DataFolder folder = DataFolder.open(data.path())) {
+
+            RestorePolicy policy = policy(folder);
+            Optional<Path> aside = BackupRestorer.restoreTo(folder, file, force, policy);
+            backupSummary.print(format, "restored into " + folder.path() + " from", file);
+            aside.ifPresent(old -> format.err().println("the previous data is in " + old));
+            if (policy == RestorePolicy.REPLACE) {
+                format.err()
+                        .println(
+                                "if this node has a database, the next start replaces its"
+                                        + " configurations and accounts by those of the backup; to"
+                                        + " leave them, repeat this command with --keep-database");
+            }
+            if (policy == RestorePolicy.KEEP) {
+                format.err()
+                        .println(
+                                "the users, roles and permissions of the backup were not restored."
+                                        + " The node takes them from its database at the next"
+                                        + " start. If accounts were changed while the database"
+                                        + " was down, those changes are lost; check them with"
+                                        + " pharos user list");
+            } else if (keepsDatabase) {
+                format.err()
+                        .println(
+                                "--keep-database was ignored, because this data folder was last"
+                                        + " used without a database. The accounts of the backup"
+                                        + " were restored. If you have configured a database since"
+                                        + " then, run this command again before you start the"
+                                        + " node");
+            }
+            format.err().println(backupSummary.describeSafeguards());
+        }
+        return 0;
+    }
+
+    /**
+     * Returns the policy. If the node has run without a database, --keep-database is ignored, so
+     * that the accounts of the backup are restored.
+     */
+    private RestorePolicy policy(DataFolder folder) throws IOException {
+        if (keepsDatabase) {
+            boolean hasNoDatabase =
+                    folder.hasRunWithoutDatabase() && PendingRestore.read(folder.path()).isEmpty();
+            return hasNoDatabase ? RestorePolicy.STOP : RestorePolicy.KEEP;
+        }
+        return force ? RestorePolicy.REPLACE : RestorePolicy.STOP;
+    }
+}

@@ -1,0 +1,150 @@
+package dev.pharos.server.cli.change;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.server.text.TextEncoding;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Option;
+
+/**
+ * Reads the content of a configuration from a file or standard input, and converts its encoding.
+ */
+public final class ContentFile {
+    /** Latin, Greek and Cyrillic text, whose bytes in UTF-8 are also Chinese characters in GBK. */
+    private static final Pattern EUROPEAN_TEXT =
+            Pattern.compile("[\\x{00}-\\x{17F}\\x{386}-\\x{3CE}\\x{400}-\\x{45F}]*");
+
+    @Option(
+            names = "--encoding",
+            paramLabel = "NAME",
+            description = "Encoding of a file that is not UTF-8: GBK, UTF-16LE, ...")
+    private String encoding = UTF_8.name();
+
+    /**
+     * Returns the text of a file; {@code -} is standard input. Fails when the file has another
+     * encoding.
+     */
+    public String read(Path file) throws IOException {
+        boolean isInput = file.toString().equals("-");
+        String name = isInput ? "standard input" : file.toString();
+        Charset requested = requested();
+        byte[] bytes;
+        try {
+            bytes = isInput ? System.in.readAllBytes() : Files.readAllBytes(file);
+        } catch (NoSuchFileException e) {
+            throw new IOException("there is no file " + file, e);
+        } catch (IOException e) {
+            throw new IOException(file + " cannot be read: " + e.getMessage(), e);
+        }
+        return decode(name, bytes, requested);
+    }
+
+    /**
+     * Returns the text of one of many files, which different editors may have saved. The requested
+     * encoding applies unless the file has a byte-order mark or is certainly UTF-8. Fails for a
+     * file that is plausible text both in UTF-8 and in the requested encoding.
+     */
+    public String decodeOneOfMany(String name, byte[] bytes) throws IOException {
+        Charset requested = requested();
+        Charset likely = TextEncoding.detect(bytes);
+        String text = new String(bytes, likely);
+        if (text.startsWith("\uFEFF")) {
+            return decode(name, bytes, likely);
+        }
+        if (!likely.equals(UTF_8)) {
+            return decode(name, bytes, requested);
+        }
+        String converted = new String(bytes, requested);
+        if (wouldGarble(bytes, requested)
+                || converted.equals(text)
+                || converted.contains("\uFFFD")) {
+            return text;
+        }
+        if (EUROPEAN_TEXT.matcher(text).matches()) {
+            throw new IOException(
+                    name
+                            + " is valid both in UTF-8 and in "
+                            + requested
+                            + ", with different characters (save all files of the folder in"
+                            + " UTF-8, and leave out --encoding)");
+        }
+        return converted;
+    }
+
+    private static String decode(String name, byte[] bytes, Charset requested) throws IOException {
+        Charset likely = TextEncoding.detect(bytes);
+        if (!requested.equals(UTF_8) && likely.equals(UTF_8) && wouldGarble(bytes, requested)) {
+            throw new IOException(name + " is text in UTF-8 already (leave out --encoding)");
+        }
+        // Without a byte-order mark, Java would take UTF-16 for big-endian.
+        boolean isUtf16 = requested.equals(UTF_16) && likely.name().startsWith("UTF-16");
+        Charset expected = isUtf16 ? likely : requested;
+        CharBuffer text =
+                CharBuffer.allocate((int) (bytes.length * expected.newDecoder().maxCharsPerByte()));
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        boolean isOther = expected.newDecoder().decode(in, text, true).isError();
+        if (isOther || (expected.equals(UTF_8) && !likely.equals(UTF_8))) {
+            int wrong = isOther ? in.position() : firstZero(bytes);
+            throw new IOException(
+                    name
+                            + " is not text in "
+                            + expected
+                            + ": byte "
+                            + (wrong + 1)
+                            + " of it is 0x"
+                            + HexFormat.of().toHexDigits(bytes[wrong])
+                            + TextEncoding.recommend(bytes)
+                                    .filter(other -> !other.equals(expected))
+                                    .map(ContentFile::remedy)
+                                    .orElse(" (--encoding NAME converts it from another)"));
+        }
+        String content = text.flip().toString();
+        return expected.equals(UTF_8) ? content : TextEncoding.withoutMark(content);
+    }
+
+    private static String remedy(Charset likely) {
+        return "; it looks like " + likely + " (--encoding " + likely + " converts it)";
+    }
+
+    /**
+     * Returns whether text in UTF-8 would lose its meaning in another encoding. Text in GBK can by
+     * chance be valid UTF-8 with characters of two bytes, but hardly with characters of three. Text
+     * with one byte for each character is hardly ever valid UTF-8, unless it is ASCII.
+     */
+    private static boolean wouldGarble(byte[] utf8, Charset other) {
+        boolean isSingleByte = other.canEncode() && other.newEncoder().maxBytesPerChar() == 1;
+        int firstCertain = isSingleByte ? 0x80 : 0x800;
+        return other.name().startsWith("UTF-")
+                || new String(utf8, UTF_8).chars().anyMatch(c -> c >= firstCertain);
+    }
+
+    private static int firstZero(byte[] bytes) {
+        int index = 0;
+        while (bytes[index] != 0) {
+            index++;
+        }
+        return index;
+    }
+
+    private Charset requested() throws IOException {
+        try {
+            return Charset.forName(encoding);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(
+                    "--encoding: "
+                            + encoding
+                            + " (expected: the name of an encoding, such as GBK, UTF-16LE or"
+                            + " windows-1252)",
+                    e);
+        }
+    }
+}

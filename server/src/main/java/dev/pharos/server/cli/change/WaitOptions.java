@@ -1,0 +1,82 @@
+package dev.pharos.server.cli.change;
+
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.output.OutputFormat;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import picocli.CommandLine.Option;
+
+/** Options that follow a publication to its listeners. */
+public final class WaitOptions {
+    private static final int DEFAULT_SECONDS = 30;
+
+    @Option(
+            names = "--wait",
+            description =
+                    "Return when all listeners have it; else name those that lag, and exit with 1.")
+    private boolean waits;
+
+    private Optional<Duration> timeout = Optional.empty();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "Wait for so long (30); implies --wait.")
+    void timeout(int seconds) {
+        timeout = Optional.of(Duration.ofSeconds(Math.max(0, seconds)));
+    }
+
+    public boolean isWanted() {
+        return waits || timeout.isPresent();
+    }
+
+    /** Refuses a wait where nothing is published, since a script would take it for a delivery. */
+    public void requirePublication(boolean publishes, String otherwise) throws IOException {
+        if (isWanted() && !publishes) {
+            throw new IOException("--wait has nothing to wait for: " + otherwise);
+        }
+    }
+
+    /** Fails before the publish if the node is too old to tell, or wants a login for it. */
+    public void requireSupport(OpsClient ops, ConfigKey key) throws IOException {
+        if (isWanted()) {
+            ops.read("/config/delivery", OpsClient.parameters(key));
+        }
+    }
+
+    /**
+     * Waits if that is wanted, prints the result, and returns the exit code.
+     *
+     * @param members what was done, for {@code --json}
+     */
+    public int finish(DeliveryWait wait, OutputFormat format, Consumer<JsonWriter> members) {
+        if (!isWanted()) {
+            format.result(members);
+            return 0;
+        }
+        DeliveryWait.Result result =
+                wait.await(timeout.orElse(Duration.ofSeconds(DEFAULT_SECONDS)), format::note);
+        Consumer<String> lines = result.failure().isPresent() ? format::note : format::line;
+        result.failure()
+                .ifPresent(
+                        reason ->
+                                format.note(
+                                        "pharos: the change was made and is not undone, but "
+                                                + reason));
+        result.delivery().map(DeliveryWait::describe).orElse(List.of()).forEach(lines);
+        format.result(
+                json -> {
+                    members.accept(json);
+                    json.flag("delivered", result.failure().isEmpty());
+                    result.delivery()
+                            .ifPresent(one -> json.object("delivery", to -> to.members(one)));
+                });
+        return result.failure().isPresent() ? CliMain.NEGATIVE : 0;
+    }
+}

@@ -1,0 +1,310 @@
+package dev.pharos.server.cli.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.service.config.ChangePlanner;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * Client for the API of operators: requests, protection, gray releases and delivery.
+ *
+ * @param selection options that select this node, for the commands that messages suggest
+ */
+public record OpsClient(NodeClient node, String selection) {
+    private static final String OPS = "/v3/admin/ops";
+    private static final int PAGE = 500;
+
+    /** A node closes the connection of a much larger body, which would leave the outcome open. */
+    private static final int BODY_BYTES_MAX = 12 << 20;
+
+    /** Returns a command for this node, to be copied. */
+    public String command(String words) {
+        return "pharos " + words + selection;
+    }
+
+    /** Returns the parameters that name a configuration. */
+    public static Map<String, String> parameters(ConfigKey key) {
+        return new TreeMap<>(
+                Map.of(
+                        "namespaceId",
+                        key.namespace().id(),
+                        "groupName",
+                        key.group(),
+                        "dataId",
+                        key.dataId()));
+    }
+
+    /** Returns the data of an answer. */
+    public JsonObject read(String path, Map<String, String> query) throws IOException {
+        return data(envelope(node.find(OPS + path, query)));
+    }
+
+    /** Returns the data of an answer that is a list. */
+    public List<JsonObject> list(String path) throws IOException {
+        return envelope(node.find(OPS + path, Map.of())).objects("data");
+    }
+
+    /**
+     * Returns the data of an answer that is a list; an empty list if the node is too old to have
+     * the endpoint.
+     */
+    public List<JsonObject> listIfSupported(String path) throws IOException {
+        NodeClient.Response response = node.find(OPS + path, Map.of());
+        return isUnknownPath(response) ? List.of() : envelope(response).objects("data");
+    }
+
+    /** Returns an answer that only the API of the console has, with its envelope. */
+    public JsonObject readConsole(String path, Map<String, String> query) throws IOException {
+        return envelope(node.find("/v3/console/ops" + path, query));
+    }
+
+    /** Returns the first items of a list of pages. */
+    public List<JsonObject> pages(String path, Map<String, String> search, int limit)
+            throws IOException {
+        List<JsonObject> all = new ArrayList<>();
+        Map<String, String> query = new TreeMap<>(search);
+        int size = Math.min(limit, PAGE);
+        query.put("pageSize", String.valueOf(size));
+        for (int page = 1; ; page++) {
+            query.put("pageNo", String.valueOf(page));
+            List<JsonObject> items = read(path, query).objects("pageItems");
+            all.addAll(items);
+            if (items.size() < size || all.size() >= limit) {
+                return all.subList(0, Math.min(limit, all.size()));
+            }
+        }
+    }
+
+    /** Returns a request with its changes and its discussion; empty if there is none. */
+    public Optional<JsonObject> findRequest(long id) throws IOException {
+        NodeClient.Response response =
+                node.find(OPS + "/request", Map.of("id", String.valueOf(id)));
+        return response.status() == HttpURLConnection.HTTP_NOT_FOUND && !isUnknownPath(response)
+                ? Optional.empty()
+                : Optional.of(data(envelope(response)));
+    }
+
+    /** As {@link #findRequest}, but fails if there is none. */
+    public JsonObject request(long id) throws IOException {
+        return read("/request", Map.of("id", String.valueOf(id)));
+    }
+
+    /** Takes a step of a request, and returns the request as it is then. */
+    public JsonObject step(String method, String step, long id, Map<String, String> others)
+            throws IOException {
+        Map<String, String> form = new TreeMap<>(others);
+        form.put("id", String.valueOf(id));
+        return data(change(method, "/request/" + step, form, "request list --all"));
+    }
+
+    /**
+     * Sends a change, and returns the answer with its envelope.
+     *
+     * @param check the command that shows whether the change was made
+     */
+    public JsonObject change(String method, String path, Map<String, String> form, String check)
+            throws IOException {
+        boolean hasBody = !method.equals("DELETE");
+        byte[] body = hasBody ? NodeClient.form(form).getBytes(UTF_8) : new byte[0];
+        return send(
+                method,
+                path,
+                hasBody ? Map.of() : form,
+                new Body("application/x-www-form-urlencoded;charset=UTF-8", body),
+                check);
+    }
+
+    /** Returns whether the user needs the approval of a second user to write in a namespace. */
+    public boolean needsApproval(Namespace namespace) throws IOException {
+        return list("/namespace/protection").stream()
+                .anyMatch(
+                        one ->
+                                one.text("namespaceId", "").equals(namespace.id())
+                                        && !one.flag("exempt", false));
+    }
+
+    /**
+     * Fails if the user may not write directly. The node's own refusal would name another command.
+     */
+    public void requireUnprotected(Namespace namespace, String remedy) throws IOException {
+        if (needsApproval(namespace)) {
+            throw new IOException(
+                    "nothing was changed: "
+                            + namespace.id()
+                            + " is protected, so a second user has to approve ("
+                            + remedy
+                            + ")");
+        }
+    }
+
+    /**
+     * Creates a request for review. {@code force} has the parameters that accept contents which do
+     * not parse.
+     */
+    public JsonObject propose(
+            Namespace namespace, String note, List<Edit> edits, Map<String, String> force)
+            throws IOException {
+        return data(
+                sendEdits(
+                        "POST",
+                        joined(force, Map.of("namespaceId", namespace.id())),
+                        Optional.of(note),
+                        edits));
+    }
+
+    /** Publishes edits as one request; empty if they change nothing. */
+    public Optional<JsonObject> publish(
+            Namespace namespace, String note, List<Edit> edits, Map<String, String> force)
+            throws IOException {
+        Map<String, String> query =
+                joined(force, Map.of("namespaceId", namespace.id(), "publish", "true"));
+        return sendEdits("POST", query, Optional.of(note), edits).object("data");
+    }
+
+    /** Adds edits to a request, or replaces some. */
+    public JsonObject revise(
+            long id, Optional<String> note, List<Edit> edits, Map<String, String> force)
+            throws IOException {
+        return data(sendEdits("PUT", joined(force, Map.of("id", String.valueOf(id))), note, edits));
+    }
+
+    private static Map<String, String> joined(
+            Map<String, String> first, Map<String, String> second) {
+        Map<String, String> all = new TreeMap<>(first);
+        all.putAll(second);
+        return all;
+    }
+
+    /** Sends a zip, and returns the data of the answer. */
+    public JsonObject upload(String path, Map<String, String> query, byte[] zip)
+            throws IOException {
+        String boundary = UUID.randomUUID().toString();
+        String disposition = "Content-Disposition: form-data; name=\"file\"; filename=\"a.zip\"";
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        body.writeBytes(("--" + boundary + "\r\n" + disposition + "\r\n\r\n").getBytes(UTF_8));
+        body.writeBytes(zip);
+        body.writeBytes(("\r\n--" + boundary + "--\r\n").getBytes(UTF_8));
+        return data(
+                send(
+                        "POST",
+                        path,
+                        query,
+                        new Body("multipart/form-data; boundary=" + boundary, body.toByteArray()),
+                        "request list --all"));
+    }
+
+    private JsonObject sendEdits(
+            String method, Map<String, String> query, Optional<String> note, List<Edit> edits)
+            throws IOException {
+        byte[] body =
+                JsonWriter.object(
+                        json ->
+                                json.text("note", note.orElse(null))
+                                        .objects("changes", edits, (to, edit) -> edit.write(to)));
+        if (edits.size() > ChangePlanner.CHANGES_MAX || body.length > BODY_BYTES_MAX) {
+            throw new IOException(
+                    "nothing was changed: "
+                            + Words.count(edits.size(), "change")
+                            + " of "
+                            + body.length
+                            + " bytes (expected: at most "
+                            + ChangePlanner.CHANGES_MAX
+                            + " changes and 12 MB at once); make them in parts");
+        }
+        return send(
+                method,
+                "/request",
+                query,
+                new Body("application/json", body),
+                "request list --all");
+    }
+
+    private static final class Body {
+        private final String type;
+        private final byte[] bytes;
+
+        Body(String type, byte[] bytes) {
+            this.type = type;
+            this.bytes = bytes;
+        }
+    }
+
+    private JsonObject send(
+            String method, String path, Map<String, String> query, Body body, String check)
+            throws IOException {
+        String unknown =
+                "the outcome is unknown; before you try again, see " + command(check) + ": ";
+        NodeClient.Response response;
+        try {
+            response = node.change(method, OPS + path, query, body.type, body.bytes);
+        } catch (NodeClient.OutcomeUnknownException e) {
+            throw new IOException(unknown + e.getMessage(), e);
+        }
+        // A proxy answers 502 when the node stops during the change.
+        if (response.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT
+                || response.status() == HttpURLConnection.HTTP_BAD_GATEWAY) {
+            throw new IOException(unknown + node.refused(response).getMessage());
+        }
+        if (response.status() == HttpURLConnection.HTTP_CONFLICT && path.equals("/request")) {
+            throw new IOException(
+                    "nothing was changed: "
+                            + node.refused(response).getMessage()
+                            + "; look at the current state, and try again");
+        }
+        if (response.body().contains(ChangePlanner.PARSES_OR_FORCE)) {
+            throw new IOException(
+                    String.valueOf(node.refused(response).getMessage())
+                            .replace(
+                                    "or force)",
+                                    "or --force=GROUP/DATA_ID for this configuration, or --force"
+                                            + " for all)"));
+        }
+        return envelope(response);
+    }
+
+    private JsonObject envelope(NodeClient.Response response) throws IOException {
+        if (isUnknownPath(response)) {
+            throw new IOException(
+                    node.base() + " is too old for this command, or is no Pharos (upgrade it)");
+        }
+        JsonObject envelope = node.object(response);
+        if (envelope.integer("code", 0) != 0) { // an import refuses with the status 200
+            throw new IOException(envelope.text("message", ""));
+        }
+        return envelope;
+    }
+
+    private static boolean isUnknownPath(NodeClient.Response response) {
+        return response.status() == HttpURLConnection.HTTP_NOT_FOUND
+                && (response.body().contains("no endpoint ")
+                        || !response.body().startsWith("{\"code\":"));
+    }
+
+    private JsonObject data(JsonObject envelope) throws IOException {
+        return envelope.object("data")
+                .orElseThrow(() -> new IOException(node.base() + " answers without data"));
+    }
+
+    /**
+     * Returns a page of the configurations with gray releases. A node of release 0.3.0 lists none.
+     */
+    public List<JsonObject> grays(Map<String, String> query) throws IOException {
+        NodeClient.Response response = node.find("/v1/cs/configs/grays", query);
+        return response.status() == HttpURLConnection.HTTP_NOT_FOUND
+                ? List.of()
+                : node.object(response).objects("pageItems");
+    }
+}

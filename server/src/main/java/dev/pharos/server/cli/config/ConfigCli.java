@@ -1,0 +1,227 @@
+package dev.pharos.server.cli.config;
+
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.change.ConfigOptions;
+import dev.pharos.server.cli.change.GrayWarnings;
+import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.cli.output.Words;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Command {@code config}: reads, lists, compares and publishes configurations. */
+@Command(
+        name = "config",
+        description = "Read, publish and compare configurations.",
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {
+            ConfigPutCli.class,
+            ConfigDiffCli.class,
+            ConfigRemoveCli.class,
+            ConfigListenersCli.class,
+            ConfigGrayCli.class,
+            ConfigSearchCli.class,
+            ConfigCompareCli.class,
+            ConfigPromoteCli.class,
+            ConfigImportCli.class,
+            ConfigPullCli.class,
+            ConfigSyncCli.class
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  pharos config put app.yaml app.yaml --group shop --type yaml",
+            "  pharos config get app.yaml --group shop > app.yaml",
+            "  pharos config list --group 'shop*'",
+            "  pharos config history app.yaml --group shop",
+            "  pharos config diff app.yaml --group shop             the last change",
+            "  pharos config diff app.yaml app.yaml --group shop    what a put would change",
+            "  pharos config put app.yaml app.yaml --check --wait",
+            "  pharos config compare --from test --to prod",
+            "  pharos config pull configs --namespace prod          as files, for Git",
+            "  pharos config sync configs --apply                   and back"
+        })
+public final class ConfigCli {
+    public static final String CONFIGS = "/v1/cs/configs";
+    static final String HISTORY = "/v1/cs/history";
+
+    private static final String TAG_PREFIX = "tag_";
+    private static final String LINES_A_PAGE = "2000";
+
+    @Command(
+            description = "Print the content of a configuration; with --json also its metadata.",
+            footer = {
+                "",
+                "Examples:",
+                "  pharos config get app.yaml --group shop > app.yaml",
+                "  pharos config get app.yaml --group shop --namespace dev --json"
+            })
+    int get(@Mixin TargetNode target, @Mixin OutputFormat format, @Mixin ConfigOptions options)
+            throws IOException {
+        Optional<JsonObject> found = find(target.node(), options);
+        if (found.isEmpty()) {
+            format.err().println("pharos: there is no configuration " + options);
+            new GrayWarnings(target.ops()).of(options.key()).forEach(format::note);
+            return CliMain.NEGATIVE;
+        }
+        if (format.json()) {
+            format.out().println(found.get().json());
+        } else {
+            format.out().print(found.get().text("content", ""));
+            format.out().flush();
+        }
+        return 0;
+    }
+
+    @Command(
+            description =
+                    "List configurations and their gray releases; * in a name matches any text.",
+            footer = {
+                "",
+                "Examples:",
+                "  pharos config list",
+                "  pharos config list --group 'shop*' --data-id '*.yaml' --json"
+            })
+    int list(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Option(names = "--data-id", defaultValue = "*", paramLabel = "NAME") String dataId,
+            @Option(names = "--group", defaultValue = "*", paramLabel = "NAME") String group,
+            @Option(names = "--namespace", defaultValue = "", paramLabel = "ID") String namespace)
+            throws IOException {
+        Map<String, String> search = new HashMap<>();
+        search.putAll(
+                Map.of("search", "blur", "dataId", dataId, "group", group, "tenant", namespace));
+        if (!format.json()) {
+            search.putAll(Map.of("withContent", "false", "pageSize", LINES_A_PAGE));
+        }
+        OpsClient ops = target.ops();
+        List<JsonObject> found = ops.node().pages(CONFIGS, search, "pageItems");
+        List<JsonObject> grays = grays(ops, search);
+        if (format.json()) {
+            format.print(
+                    json ->
+                            json.raw("configs", TargetNode.toJsonArray(found))
+                                    .raw("grays", TargetNode.toJsonArray(grays)));
+            return 0;
+        }
+        Map<List<String>, String> grayNames = new HashMap<>();
+        for (JsonObject one : grays) {
+            grayNames.put(
+                    List.of(one.text("groupName", ""), one.text("dataId", "")),
+                    String.join(",", one.texts("grayNames")));
+        }
+        TextTable table = new TextTable("GROUP", "DATA ID", "TYPE", "APP", "CHARACTERS", "GRAY");
+        for (JsonObject one : found) {
+            table.row(
+                    one.text("group", ""),
+                    one.text("dataId", ""),
+                    one.text("type", ""),
+                    one.text("appName", ""),
+                    // Nodes of earlier versions send the content instead of its length.
+                    one.text("contentLength")
+                            .orElseGet(() -> String.valueOf(one.text("content", "").length())),
+                    grayNames.getOrDefault(
+                            List.of(one.text("group", ""), one.text("dataId", "")), ""));
+        }
+        List<JsonObject> grayOnly =
+                grays.stream().filter(one -> !one.flag("hasFormal", true)).toList();
+        for (JsonObject one : grayOnly) {
+            table.row(
+                    one.text("groupName", ""),
+                    one.text("dataId", ""),
+                    "-",
+                    "-",
+                    "-",
+                    "only " + String.join(",", one.texts("grayNames")));
+        }
+        table.print(format.out());
+        grayOnly.forEach(one -> explainGrayOnly(ops, format, one));
+        return 0;
+    }
+
+    private static List<JsonObject> grays(OpsClient ops, Map<String, String> search)
+            throws IOException {
+        Map<String, String> all = new HashMap<>(search);
+        all.put("pageSize", String.valueOf(Integer.MAX_VALUE));
+        return ops.grays(all);
+    }
+
+    private static void explainGrayOnly(OpsClient ops, OutputFormat format, JsonObject config) {
+        String dataId = config.text("dataId", "");
+        String stop =
+                "config gray %s --group %s --namespace %s --stop"
+                        .formatted(
+                                Words.quoted(dataId),
+                                Words.quoted(config.text("groupName", "")),
+                                Words.quoted(config.text("namespaceId", "")));
+        for (String name : config.texts("grayNames")) {
+            String tag =
+                    name.startsWith(TAG_PREFIX)
+                            ? " --tag " + Words.quoted(name.substring(TAG_PREFIX.length()))
+                            : "";
+            format.note(
+                    "pharos: "
+                            + dataId
+                            + " has no version for all clients, but the clients of a gray release"
+                            + " still get it. To stop that release: "
+                            + ops.command(stop + tag));
+        }
+    }
+
+    @Command(
+            description = "List the history of a configuration, newest first.",
+            footer = {"", "Examples:", "  pharos config history app.yaml --group shop"})
+    int history(@Mixin TargetNode target, @Mixin OutputFormat format, @Mixin ConfigOptions options)
+            throws IOException {
+        List<JsonObject> rows =
+                target.node()
+                        .pages(
+                                HISTORY,
+                                options.toParameters(Map.of("search", "accurate")),
+                                "pageItems");
+        if (format.json()) {
+            format.print(json -> json.raw("history", TargetNode.toJsonArray(rows)));
+            return 0;
+        }
+        TextTable table = new TextTable("ID", "TIME", "CHANGE", "BY", "FROM", "KIND");
+        for (JsonObject row : rows) {
+            table.row(
+                    row.text("id", ""),
+                    row.text("lastModifiedTime", ""),
+                    change(row),
+                    row.text("srcUser", "-"),
+                    row.text("srcIp", "-"),
+                    row.text("publishType", ""));
+        }
+        table.print(format.out());
+        return 0;
+    }
+
+    static Optional<JsonObject> find(NodeClient node, ConfigOptions options) throws IOException {
+        NodeClient.Response response =
+                node.find(CONFIGS, options.toParameters(Map.of("show", "all")));
+        return response.isSuccess() && response.body().isEmpty()
+                ? Optional.empty()
+                : Optional.of(node.object(response));
+    }
+
+    private static String change(JsonObject row) {
+        return switch (row.text("opType", "").strip()) {
+            case "I" -> "first";
+            case "U" -> "changed";
+            case "D" -> "removed";
+            default -> row.text("opType", "").strip();
+        };
+    }
+}

@@ -1,0 +1,85 @@
+package dev.pharos.server.cli.config;
+
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.cli.output.Words;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Command {@code config compare}: what is missing and what differs between two namespaces. */
+@Command(
+        name = "compare",
+        description = {
+            "Compare the configurations of two namespaces.",
+            "The exit code is 0 when they are equal and 1 when they differ."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  pharos config compare --from test --to prod",
+            "  pharos config compare --from test --to prod --group shop --diff"
+        })
+final class ConfigCompareCli implements Callable<Integer> {
+    @Mixin private TargetNode target = new TargetNode();
+    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private NamespacePair namespaces = new NamespacePair();
+
+    @Option(names = "--diff", description = "Show the lines: - is in --to, + is in --from.")
+    private boolean showsLines;
+
+    @Override
+    public Integer call() throws IOException {
+        OpsClient ops = target.ops();
+        List<JsonObject> all = namespaces.compare(ops);
+        List<JsonObject> pairs =
+                all.stream().filter(one -> !one.text("state", "").equals("same")).toList();
+        Map<String, List<String>> diffs = new HashMap<>();
+        TextTable table = new TextTable("GROUP", "DATA ID", "STATE");
+        for (JsonObject pair : pairs) {
+            table.row(pair.text("groupName", ""), pair.text("dataId", ""), namespaces.state(pair));
+            if (showsLines) {
+                List<String> lines = namespaces.diff(ops, pair);
+                diffs.put(Words.name(pair), lines);
+                format.line("=== " + Words.name(pair) + ": " + namespaces.state(pair));
+                lines.forEach(format::line);
+            }
+        }
+        if (!showsLines && !pairs.isEmpty()) {
+            format.table(table);
+        }
+        format.line(pairs.size() + " different, " + (all.size() - pairs.size()) + " equal");
+        if (pairs.stream().anyMatch(one -> one.has("source"))) {
+            format.line(
+                    "to copy some: "
+                            + ops.command(
+                                    "config promote --from "
+                                            + Words.quoted(namespaces.from().id())
+                                            + " --to "
+                                            + Words.quoted(namespaces.to().id())
+                                            + " DATA_ID..."));
+        }
+        format.result(
+                json ->
+                        json.flag("same", pairs.isEmpty())
+                                .objects(
+                                        "configs",
+                                        pairs,
+                                        (to, pair) -> {
+                                            to.members(pair);
+                                            Optional.ofNullable(diffs.get(Words.name(pair)))
+                                                    .ifPresent(lines -> to.texts("lines", lines));
+                                        }));
+        return pairs.isEmpty() ? 0 : CliMain.NEGATIVE;
+    }
+}

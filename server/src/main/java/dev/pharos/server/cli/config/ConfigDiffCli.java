@@ -1,0 +1,93 @@
+package dev.pharos.server.cli.config;
+
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.change.ConfigOptions;
+import dev.pharos.server.cli.change.ContentFile;
+import dev.pharos.server.cli.change.LineDiff;
+import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Command {@code config diff}: compares a configuration with an older version or a file. */
+@Command(
+        name = "diff",
+        description = {
+            "Compare a configuration with its version before the last change, with a version from"
+                    + " the history, or with a file.",
+            "The exit code is 0 when they are equal and 1 when they differ."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  pharos config diff app.yaml --group shop             the last change",
+            "  pharos config diff app.yaml --group shop --with 17   since that version",
+            "  pharos config diff app.yaml app.yaml --group shop    what a put would change"
+        })
+final class ConfigDiffCli implements Callable<Integer> {
+    @Mixin private TargetNode target = new TargetNode();
+    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private ConfigOptions options = new ConfigOptions();
+    @Mixin private ContentFile content = new ContentFile();
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "The file to compare with; - is stdin.")
+    private Path file = Path.of("");
+
+    @Option(
+            names = "--with",
+            paramLabel = "ID",
+            description = "The ID of a version, as config history prints it.")
+    private Optional<String> version = Optional.empty();
+
+    @Override
+    public Integer call() throws IOException {
+        NodeClient node = target.node();
+        String now = ConfigCli.find(node, options).map(one -> one.text("content", "")).orElse("");
+        List<String> lines =
+                file.toString().isEmpty()
+                        ? LineDiff.between(before(node), now)
+                        : LineDiff.between(now, content.read(file));
+        if (format.json()) {
+            format.print(json -> json.flag("same", lines.isEmpty()).texts("lines", lines));
+        } else {
+            lines.forEach(format::line);
+        }
+        return lines.isEmpty() ? 0 : CliMain.NEGATIVE;
+    }
+
+    private String before(NodeClient node) throws IOException {
+        Optional<String> number = version;
+        if (number.isEmpty()) {
+            Map<String, String> newest =
+                    Map.of("search", "accurate", "pageNo", "1", "pageSize", "1");
+            List<JsonObject> rows =
+                    node.object(ConfigCli.HISTORY, options.toParameters(newest))
+                            .objects("pageItems");
+            if (rows.isEmpty()) {
+                throw new IOException("there is no history of " + options);
+            }
+            // The history row of the first publish holds the published content, not the one before.
+            if (rows.getFirst().text("opType", "").strip().equals("I")) {
+                return "";
+            }
+            number = rows.getFirst().text("id");
+        }
+        return node.object(
+                        ConfigCli.HISTORY, options.toParameters(Map.of("nid", number.orElse(""))))
+                .text("content", "");
+    }
+}

@@ -1,0 +1,235 @@
+package dev.pharos.server.cli.config;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.SyntaxProblem;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.change.ConfigOptions;
+import dev.pharos.server.cli.change.ContentFile;
+import dev.pharos.server.cli.change.DeliveryWait;
+import dev.pharos.server.cli.change.GrayOptions;
+import dev.pharos.server.cli.change.GrayWarnings;
+import dev.pharos.server.cli.change.LineDiff;
+import dev.pharos.server.cli.change.RequestText;
+import dev.pharos.server.cli.change.StoredConfigs;
+import dev.pharos.server.cli.change.WaitOptions;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.service.config.ConfigTypes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Command {@code config gray}: the steps of the gray release of one configuration. */
+@Command(
+        name = "gray",
+        description = {
+            "Give a content to some clients first; then widen, promote or stop that.",
+            "Without options, show the gray releases. In a protected namespace, use request gray."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  pharos config gray app.yaml new.yaml --address 10.0.0.5",
+            "  pharos config gray app.yaml --percent 25 --wait      the same content",
+            "  pharos config gray app.yaml                          show it",
+            "  pharos config gray app.yaml --promote                for all clients",
+            "  pharos config gray app.yaml --stop"
+        })
+final class ConfigGrayCli implements Callable<Integer> {
+    private static final String GRAY = "/config/gray";
+
+    @Mixin private TargetNode target = new TargetNode();
+    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private ConfigOptions options = new ConfigOptions();
+    @Mixin private ContentFile content = new ContentFile();
+    @Mixin private GrayOptions gray = new GrayOptions();
+    @Mixin private WaitOptions waiting = new WaitOptions();
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "The new content; without it the gray release keeps its own.")
+    private Path file = Path.of("");
+
+    @Option(names = "--promote", description = "Publish it for all clients, and end it.")
+    private boolean promotes;
+
+    @Option(
+            names = "--force",
+            description =
+                    "Accept a FILE that does not parse; promote although that undoes a later"
+                            + " publish.")
+    private boolean isForced;
+
+    @Option(
+            names = "--tag",
+            paramLabel = "TAG",
+            description = "Promote or stop the gray release for this tag.")
+    private Optional<String> tag = Optional.empty();
+
+    @Override
+    public Integer call() throws IOException {
+        Map<String, String> rule = gray.rule();
+        boolean ends = promotes || gray.stops();
+        if (promotes && (gray.stops() || !rule.isEmpty())) {
+            throw new IOException("--promote excludes --percent, --address and --stop");
+        }
+        if (hasFile() && rule.isEmpty()) {
+            throw new IOException(
+                    "for which clients is " + file + "? (expected: --percent N or --address IP)");
+        }
+        if (tag.isPresent() && !ends) {
+            throw new IOException("--tag needs --promote or --stop");
+        }
+        waiting.requirePublication(ends || !rule.isEmpty(), "this only shows the gray releases");
+        OpsClient ops = target.ops();
+        Map<String, String> form = OpsClient.parameters(options.key());
+        if (!ends && rule.isEmpty()) {
+            return show(ops, ops.readConsole(GRAY, form).objects("data"));
+        }
+        form.putAll(rule);
+        tag.ifPresent(name -> form.put("name", "tag_" + name));
+        DeliveryWait wait = DeliveryWait.ofListeners(ops, options.key());
+        if (!hasFile() && !exists(ops)) {
+            format.note(
+                    "pharos: "
+                            + options
+                            + " has no such gray release ("
+                            + (ends ? "see " + ops.command(words()) : "add a FILE to start one")
+                            + ")");
+            return CliMain.NEGATIVE;
+        }
+        if (gray.stops()) {
+            stop(ops, form);
+        } else {
+            ops.requireUnprotected(
+                    options.key().namespace(), "use config put --request NOTE, then request gray");
+            if (promotes) {
+                form.put("force", String.valueOf(isForced));
+                ops.change("POST", GRAY + "/promote", form, words());
+                format.line("published the gray release of " + options + " for all clients");
+                new GrayWarnings(ops).of(options.key()).forEach(format::note);
+                Optional<ConfigContent> promoted =
+                        waiting.isWanted()
+                                ? new StoredConfigs(ops).find(options.key())
+                                : Optional.empty();
+                wait =
+                        promoted.map(one -> DeliveryWait.ofConfig(ops, options.key(), one.md5()))
+                                .orElse(wait);
+            } else {
+                release(ops, form);
+            }
+        }
+        return waiting.finish(
+                wait,
+                format,
+                json ->
+                        json.text(
+                                "gray",
+                                promotes ? "promoted" : gray.stops() ? "stopped" : "released"));
+    }
+
+    private boolean exists(OpsClient ops) throws IOException {
+        return ops.readConsole(GRAY, OpsClient.parameters(options.key())).objects("data").stream()
+                .anyMatch(
+                        one ->
+                                one.text("name", "")
+                                        .equals(tag.map(name -> "tag_" + name).orElse("beta")));
+    }
+
+    private void stop(OpsClient ops, Map<String, String> form) throws IOException {
+        ops.change("DELETE", GRAY, form, words());
+        format.line("stopped the gray release of " + options);
+        if (new StoredConfigs(ops).find(options.key()).isEmpty()) {
+            format.note(
+                    "pharos: warning: the configuration has no content for all clients, so the"
+                            + " former gray clients now get no content");
+        }
+        new GrayWarnings(ops).of(options.key()).forEach(format::note);
+    }
+
+    private void release(OpsClient ops, Map<String, String> form) throws IOException {
+        if (hasFile()) {
+            String text = content.read(file);
+            Optional<ConfigContent> published = new StoredConfigs(ops).find(options.key());
+            Optional<SyntaxProblem> problem =
+                    ConfigTypes.check(
+                            options.dataId(),
+                            ConfigContent.of(
+                                    text, published.map(ConfigContent::type).orElse(""), ""));
+            if (problem.isPresent() && !isForced) {
+                throw new IOException(
+                        "not released: " + file + " " + problem.get() + " (--force accepts it)");
+            }
+            if (published.isEmpty()) {
+                format.note(
+                        "pharos: warning: there is no configuration "
+                                + options
+                                + " for the other clients");
+            }
+            form.put("content", text);
+        }
+        ops.change("PUT", GRAY, form, words());
+        format.line("released " + options + " to " + gray.clients());
+        printNext(ops, false);
+    }
+
+    private int show(OpsClient ops, List<JsonObject> releases) throws IOException {
+        format.result(json -> json.objects("grays", releases, JsonWriter::members));
+        if (releases.isEmpty()) {
+            format.line(
+                    options
+                            + " has no gray release (FILE with --percent N or --address IP starts"
+                            + " one)");
+            return CliMain.NEGATIVE;
+        }
+        String published =
+                new StoredConfigs(ops).find(options.key()).map(ConfigContent::text).orElse("");
+        for (JsonObject one : releases) {
+            String rule = one.text("rule", "");
+            format.line(
+                    "=== for "
+                            + (one.text("kind", "").equals("tag")
+                                    ? "--tag " + rule
+                                    : RequestText.rule(rule))
+                            + ", since "
+                            + Words.time(one.number("modifyTime", 0)));
+            LineDiff.between(published, one.text("content", "")).forEach(format::line);
+        }
+        printNext(ops, ops.needsApproval(options.key().namespace()));
+        return 0;
+    }
+
+    private void printNext(OpsClient ops, boolean needsApproval) {
+        format.line("Next:");
+        if (needsApproval) {
+            format.line("  " + ops.command("request gray ID --percent N"));
+            format.line("  " + ops.command("request publish ID"));
+            format.line("  " + ops.command(words() + " --stop"));
+            return;
+        }
+        for (String step : List.of("--percent N", "--promote", "--stop")) {
+            format.line("  " + ops.command(words() + " " + step));
+        }
+    }
+
+    private boolean hasFile() {
+        return !file.toString().isEmpty();
+    }
+
+    private String words() {
+        return Words.grayCommand(options.key());
+    }
+}

@@ -1,0 +1,169 @@
+package dev.pharos.server.cli.config;
+
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.cli.change.ApplyOptions;
+import dev.pharos.server.cli.change.StoredConfigs;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.TextTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Command {@code config import}: shows what a zip would change, and makes that one change. */
+@Command(
+        name = "import",
+        description = {
+            "Import a zip that Pharos or Nacos has exported, as one change.",
+            "Without --apply or --request it only shows what would change, and exits with 1 if"
+                    + " anything would."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  pharos config import export.zip --namespace test",
+            "  pharos config import export.zip --namespace test --policy overwrite --apply"
+        })
+final class ConfigImportCli implements Callable<Integer> {
+    private static final int ZIP_BYTES_MAX = 100 << 20;
+    private static final List<String> POLICIES = List.of("abort", "skip", "overwrite");
+
+    @Mixin private TargetNode target = new TargetNode();
+    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private ApplyOptions apply = new ApplyOptions();
+
+    @Parameters(paramLabel = "ZIP", description = "The exported file.")
+    private Path file = Path.of("");
+
+    @Option(names = "--namespace", paramLabel = "ID", description = "Into this namespace (public).")
+    private String namespaceId = "";
+
+    @Option(
+            names = "--policy",
+            paramLabel = "WORD",
+            description = "If a configuration exists: abort (default), skip or overwrite.")
+    private String policy = "abort";
+
+    @Override
+    public Integer call() throws IOException {
+        apply.check();
+        if (!POLICIES.contains(policy.toLowerCase(Locale.ROOT))) {
+            throw new IOException("--policy: " + policy + " (expected: abort, skip or overwrite)");
+        }
+        if (!Files.isRegularFile(file)) {
+            throw new IOException("there is no file " + file + " (for a folder: config sync)");
+        }
+        if (Files.size(file) > ZIP_BYTES_MAX) {
+            throw new IOException(file + " is too large (expected: at most 100 MB)");
+        }
+        byte[] zip = Files.readAllBytes(file);
+        OpsClient ops = target.ops();
+        Namespace namespace = Namespace.of(namespaceId);
+        new StoredConfigs(ops).requireCreated(namespace);
+        Map<String, String> query =
+                new TreeMap<>(
+                        Map.of(
+                                "namespaceId",
+                                namespace.id(),
+                                "policy",
+                                policy.toUpperCase(Locale.ROOT)));
+        JsonObject preview = ops.upload("/config/import/preview", query, zip);
+        Consumer<JsonWriter> shown = json -> json.members(preview);
+        show(preview, namespace);
+        if (count(preview, "stop") + count(preview, "refuse") > 0) {
+            format.result(shown);
+            throw new IOException(
+                    "nothing was imported: "
+                            + (count(preview, "stop") > 0
+                                    ? "a configuration exists already (add --policy skip or"
+                                            + " --policy overwrite)"
+                                    : "the zip has configurations that are refused (correct or"
+                                            + " remove them)"));
+        }
+        boolean differs = count(preview, "create") + count(preview, "overwrite") > 0;
+        if (!differs || apply.onlyShows()) {
+            return apply.shown(differs, format, shown);
+        }
+        if (apply.applies()) {
+            ops.requireUnprotected(namespace, ApplyOptions.REQUEST_INSTEAD);
+        }
+        query.put("note", apply.note("Import " + file.getFileName()));
+        List<ConfigKey> keys =
+                preview.objects("items").stream()
+                        .map(
+                                one ->
+                                        new ConfigKey(
+                                                namespace,
+                                                one.text("groupName", ""),
+                                                one.text("dataId", "")))
+                        .toList();
+        query.putAll(apply.force().parameters(keys, Map.of()));
+        JsonObject made = ops.upload("/request/import", query, zip);
+        return apply.report(ops, apply.applies() ? publish(ops, made) : made, format, shown);
+    }
+
+    private static JsonObject publish(OpsClient ops, JsonObject request) throws IOException {
+        long id = request.number("id", 0);
+        try {
+            return ops.step("POST", "publish", id, Map.of("revision", "1"));
+        } catch (IOException e) {
+            throw new IOException(
+                    e.getMessage() + "; the import is saved: " + ops.command("request show " + id),
+                    e);
+        }
+    }
+
+    private void show(JsonObject preview, Namespace namespace) {
+        TextTable table = new TextTable("GROUP", "DATA ID", "ACTION", "REASON");
+        preview.objects("items")
+                .forEach(
+                        one ->
+                                table.row(
+                                        one.text("groupName", ""),
+                                        one.text("dataId", ""),
+                                        one.text("action", ""),
+                                        one.text("reason", "")));
+        format.table(table);
+        for (String list : List.of("unrecognizedData", "ignoredData", "convertedData")) {
+            String what = list.equals("convertedData") ? "converted " : "left out ";
+            preview.objects(list)
+                    .forEach(
+                            one ->
+                                    format.note(
+                                            what
+                                                    + one.text("itemName", "")
+                                                    + ": "
+                                                    + one.text("reason", "")));
+        }
+        format.line(
+                "into "
+                        + namespace.id()
+                        + ": "
+                        + count(preview, "create")
+                        + " new, "
+                        + count(preview, "overwrite")
+                        + " changed, "
+                        + count(preview, "unchanged")
+                        + " equal, "
+                        + count(preview, "skip")
+                        + " skipped");
+    }
+
+    private static long count(JsonObject preview, String action) {
+        return preview.object("counts").map(counts -> counts.number(action, 0)).orElse(0L);
+    }
+}

@@ -1,0 +1,91 @@
+package dev.pharos.server.cli.config;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.change.ConfigOptions;
+import dev.pharos.server.cli.change.DeliveryWait;
+import dev.pharos.server.cli.change.StoredConfigs;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.TextTable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Command {@code config listeners}: who listens to a configuration, and who lacks its content. */
+@Command(
+        name = "listeners",
+        description = {
+            "List the listeners of a configuration over all nodes, and name those that lag.",
+            "The exit code is 1 when some lag, or a node does not answer."
+        },
+        footer = {"", "Examples:", "  pharos config listeners app.yaml --group shop"})
+final class ConfigListenersCli implements Callable<Integer> {
+    private static final int PAGE = 500;
+
+    @Mixin private TargetNode target = new TargetNode();
+    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private ConfigOptions options = new ConfigOptions();
+
+    @Override
+    public Integer call() throws IOException {
+        OpsClient ops = target.ops();
+        JsonObject delivery = ops.read("/config/delivery", OpsClient.parameters(options.key()));
+        Optional<String> md5 = new StoredConfigs(ops).find(options.key()).map(ConfigContent::md5);
+        if (md5.isEmpty()) {
+            format.note("pharos: there is no configuration " + options);
+        }
+        List<JsonObject> listeners = listeners(ops);
+        if (!listeners.isEmpty()) {
+            List<String> grays =
+                    ops
+                            .readConsole("/config/gray", OpsClient.parameters(options.key()))
+                            .objects("data")
+                            .stream()
+                            .map(one -> one.text("md5", ""))
+                            .toList();
+            TextTable table = new TextTable("ADDRESS", "PORT", "APP", "CLIENT", "HAS");
+            for (JsonObject one : listeners) {
+                String has = one.text("md5", "");
+                table.row(
+                        one.text("ip", ""),
+                        one.text("port", ""),
+                        one.text("app", ""),
+                        one.text("agent", ""),
+                        has.isEmpty()
+                                ? "nothing"
+                                : md5.equals(Optional.of(has))
+                                        ? "the published content"
+                                        : grays.contains(has)
+                                                ? "a gray release"
+                                                : "another content");
+            }
+            format.table(table);
+        }
+        DeliveryWait.describe(delivery).forEach(format::line);
+        format.result(
+                json -> json.members(delivery).objects("clients", listeners, JsonWriter::members));
+        return md5.isPresent() && DeliveryWait.isComplete(delivery) ? 0 : CliMain.NEGATIVE;
+    }
+
+    private List<JsonObject> listeners(OpsClient ops) throws IOException {
+        List<JsonObject> all = new ArrayList<>();
+        Map<String, String> query = OpsClient.parameters(options.key());
+        query.put("pageSize", String.valueOf(PAGE));
+        for (int page = 1; all.size() == (page - 1) * PAGE; page++) {
+            query.put("pageNo", String.valueOf(page));
+            ops.readConsole("/config/listeners", query)
+                    .object("data")
+                    .ifPresent(data -> all.addAll(data.objects("pageItems")));
+        }
+        return all;
+    }
+}

@@ -1,0 +1,142 @@
+package dev.pharos.server.cli.config;
+
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.cli.change.ApplyOptions;
+import dev.pharos.server.cli.change.GrayWarnings;
+import dev.pharos.server.cli.client.Edit;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.Progress;
+import dev.pharos.server.cli.output.Words;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Command {@code config promote}: copies configurations to another namespace, as one change. */
+@Command(
+        name = "promote",
+        description = {
+            "Copy configurations to another namespace, with type, description, app and tags. It"
+                    + " removes nothing.",
+            "Without --apply or --request it only shows what would change, and exits with 1 if"
+                    + " anything would."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  pharos config promote --from test --to prod app.yaml shop/db.yaml",
+            "  pharos config promote --from test --to prod app.yaml --apply --wait",
+            "  pharos config promote --from test --to prod --all --request 'Release 2.4'"
+        })
+final class ConfigPromoteCli implements Callable<Integer> {
+    @Mixin private TargetNode target = new TargetNode();
+    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private NamespacePair namespaces = new NamespacePair();
+    @Mixin private ApplyOptions apply = new ApplyOptions();
+
+    @Parameters(
+            paramLabel = "[GROUP/]DATA_ID",
+            arity = "0..*",
+            description = "The configurations to copy.")
+    private List<String> names = new ArrayList<>();
+
+    @Option(names = "--all", description = "All that are missing or differ.")
+    private boolean takesAll;
+
+    @Override
+    public Integer call() throws IOException {
+        apply.check();
+        if (takesAll != names.isEmpty()) {
+            throw new IOException(
+                    "which configurations? (expected: either data IDs or --all; config compare"
+                            + " lists them)");
+        }
+        OpsClient ops = target.ops();
+        List<JsonObject> sources =
+                namespaces.compare(ops).stream().filter(one -> one.has("source")).toList();
+        List<JsonObject> pairs =
+                chosen(sources).stream()
+                        .filter(one -> !one.text("state", "").equals("same"))
+                        .toList();
+        List<Edit> edits = new ArrayList<>();
+        Progress progress = new Progress(format.err()).of("comparing");
+        for (JsonObject pair : pairs) {
+            if (!format.json()) {
+                format.line(
+                        "=== "
+                                + Words.name(pair)
+                                + ": "
+                                + (pair.has("target") ? "changed" : "new"));
+                namespaces.diff(ops, pair).forEach(format::line);
+            }
+            edits.add(
+                    Edit.copy(
+                                    NamespacePair.key(namespaces.to(), pair),
+                                    namespaces.from(),
+                                    NamespacePair.md5(pair, "source"))
+                            .basedOn(NamespacePair.md5(pair, "target")));
+            progress.show(edits.size(), pairs.size());
+        }
+        String way = "from " + namespaces.from().id() + " to " + namespaces.to().id();
+        format.line(
+                (pairs.isEmpty() ? "nothing" : Words.count(pairs.size(), "configuration"))
+                        + " to copy "
+                        + way);
+        if (apply.onlyShows()) {
+            Set<ConfigKey> keys = edits.stream().map(Edit::key).collect(Collectors.toSet());
+            new GrayWarnings(ops).of(namespaces.to(), keys::contains).forEach(format::note);
+        }
+        List<ConfigKey> known =
+                sources.stream().map(one -> NamespacePair.key(namespaces.to(), one)).toList();
+        return apply.make(
+                ops,
+                edits,
+                apply.force().parameters(known, Map.of()),
+                "Promote " + way,
+                format,
+                json ->
+                        json.flag("same", pairs.isEmpty())
+                                .objects("configs", pairs, JsonWriter::members));
+    }
+
+    private List<JsonObject> chosen(List<JsonObject> sources) throws IOException {
+        if (takesAll) {
+            return sources;
+        }
+        Map<String, JsonObject> chosen = new TreeMap<>();
+        for (String name : names) {
+            List<JsonObject> found =
+                    sources.stream()
+                            .filter(
+                                    one ->
+                                            name.equals(Words.name(one))
+                                                    || name.equals(one.text("dataId", "")))
+                            .toList();
+            if (found.isEmpty()) {
+                throw new IOException(
+                        "there is no configuration " + name + " in " + namespaces.from().id());
+            }
+            if (found.size() > 1) {
+                throw new IOException(
+                        name
+                                + " is in several groups (expected: one of "
+                                + found.stream().map(Words::name).collect(Collectors.joining(", "))
+                                + ")");
+            }
+            chosen.put(Words.name(found.getFirst()), found.getFirst());
+        }
+        return List.copyOf(chosen.values());
+    }
+}

@@ -1,0 +1,169 @@
+package dev.pharos.server.cli.config;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.change.StoredConfigs;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.folder.ConfigFolder;
+import dev.pharos.server.cli.folder.FolderIndex;
+import dev.pharos.server.cli.folder.FolderPull;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.Progress;
+import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.service.encryption.KeyFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Command {@code config pull}: writes a namespace as files. */
+@Command(
+        name = "pull",
+        description = {
+            "Write the configurations of a namespace as files DIR/GROUP/DATA_ID, such as for Git."
+                    + " DIR/.pharos remembers the namespace.",
+            "If a file has another content, nothing is written and the exit code is 1, unless"
+                    + " --overwrite is given."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  pharos config pull configs --namespace prod",
+            "  pharos config pull configs --overwrite --prune     exactly as on the node",
+            "  pharos config sync configs                         the way back"
+        })
+final class ConfigPullCli implements Callable<Integer> {
+    @Mixin private TargetNode target = new TargetNode();
+    @Mixin private OutputFormat format = new OutputFormat();
+
+    @Parameters(paramLabel = "DIR", description = "The folder; it is created if need be.")
+    private Path root = Path.of("");
+
+    @Option(
+            names = "--namespace",
+            paramLabel = "ID",
+            description = "Needed the first time; then DIR remembers it.")
+    private Optional<String> namespace = Optional.empty();
+
+    @Option(names = "--overwrite", description = "Replace files that differ; local edits are lost.")
+    private boolean overwrites;
+
+    @Option(names = "--prune", description = "Delete files that have no configuration.")
+    private boolean prunes;
+
+    @Override
+    public Integer call() throws IOException {
+        ConfigFolder folder = ConfigFolder.scan(root, namespace);
+        requireFit(folder);
+        OpsClient ops = target.ops();
+        Progress progress = new Progress(format.err());
+        SortedMap<ConfigKey, ConfigContent> stored =
+                new StoredConfigs(ops).all(folder.namespace(), progress);
+        FolderPull pull = FolderPull.plan(folder, stored);
+        if (prunes && !pull.stale().isEmpty() && folder.index().namespace().isEmpty()) {
+            throw new IOException(
+                    "nothing was written: --prune would delete "
+                            + Words.count(pull.stale().size(), "file")
+                            + " in "
+                            + root
+                            + ", which was never pulled (pull once without --prune, which names"
+                            + " them)");
+        }
+        boolean writes = overwrites || pull.different().isEmpty();
+        if (writes) {
+            pull.write(prunes, progress);
+            pull.different().forEach(file -> format.line("overwritten: " + file));
+            pull.stale()
+                    .forEach(
+                            file ->
+                                    format.line(
+                                            (prunes ? "deleted: " : "no configuration: ") + file));
+            List<ConfigKey> secrets =
+                    stored.entrySet().stream()
+                            .filter(one -> KeyFile.isSecretInClear(one.getKey(), one.getValue()))
+                            .map(Map.Entry::getKey)
+                            .toList();
+            if (!secrets.isEmpty()) {
+                format.note(
+                        "pharos: warning: these files have secrets in clear, so keep them"
+                                + " out of Git: "
+                                + ConfigKey.brief(secrets));
+            }
+            int equal = stored.size() - pull.missing().size() - pull.different().size();
+            format.line(
+                    "pulled "
+                            + folder.namespace().id()
+                            + " into "
+                            + root
+                            + ": "
+                            + pull.missing().size()
+                            + " new, "
+                            + pull.different().size()
+                            + " overwritten, "
+                            + equal
+                            + " equal");
+            if (!prunes && !pull.stale().isEmpty()) {
+                format.line(
+                        "a sync would publish the files without a configuration; --prune deletes"
+                                + " them");
+            }
+        } else {
+            pull.different().forEach(file -> format.line("differs: " + file));
+            format.note(
+                    "pharos: nothing was written, since local edits could be lost in "
+                            + Words.count(pull.different().size(), "file")
+                            + " (--overwrite replaces them; "
+                            + ops.command(
+                                    "config sync "
+                                            + Words.quoted(root.toString())
+                                            + " --namespace "
+                                            + Words.quoted(folder.namespace().id()))
+                            + " shows the differences)");
+        }
+        format.result(
+                json ->
+                        json.text("namespaceId", folder.namespace().id())
+                                .flag("written", writes)
+                                .texts("new", names(pull.missing()))
+                                .texts("different", names(pull.different()))
+                                .texts("stale", names(pull.stale())));
+        return writes ? 0 : CliMain.NEGATIVE;
+    }
+
+    private void requireFit(ConfigFolder folder) throws IOException {
+        Optional<Namespace> other =
+                folder.index().namespace().filter(one -> !one.equals(folder.namespace()));
+        if (other.isPresent()) {
+            throw new IOException(
+                    "nothing was written: "
+                            + root
+                            + " holds the namespace "
+                            + other.get().id()
+                            + " (choose another folder, or change "
+                            + root.resolve(FolderIndex.FILE)
+                            + ")");
+        }
+        if (!folder.problems().isEmpty()) {
+            folder.problems().forEach(format::note);
+            throw new IOException(
+                    "nothing was written: "
+                            + root
+                            + " has files that cannot be configurations (move them, or choose an"
+                            + " empty folder)");
+        }
+    }
+
+    private static List<String> names(List<Path> files) {
+        return files.stream().map(Path::toString).toList();
+    }
+}

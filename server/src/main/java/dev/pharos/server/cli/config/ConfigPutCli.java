@@ -1,0 +1,224 @@
+package dev.pharos.server.cli.config;
+
+import static java.net.HttpURLConnection.HTTP_CONFLICT;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.SyntaxProblem;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.change.ConfigOptions;
+import dev.pharos.server.cli.change.ContentFile;
+import dev.pharos.server.cli.change.DeliveryWait;
+import dev.pharos.server.cli.change.ForceOption;
+import dev.pharos.server.cli.change.GrayWarnings;
+import dev.pharos.server.cli.change.RequestText;
+import dev.pharos.server.cli.change.WaitOptions;
+import dev.pharos.server.cli.client.Edit;
+import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.service.config.ConfigTypes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Command {@code config put}: publishes the content of a file as a configuration. */
+@Command(
+        name = "put",
+        description = "Publish a configuration.",
+        footer = {
+            "",
+            "Examples:",
+            "  pharos config put app.yaml app.yaml --group shop",
+            "  pharos config put limits limits.txt --type json",
+            "  pharos config put limits old.txt --encoding GBK            published in UTF-8",
+            "  echo 'x: 1' | pharos config put app.yaml -",
+            "  pharos config put app.yaml app.yaml --expect-md5 \"$md5\"    only if unchanged",
+            "  pharos config put app.yaml app.yaml --new                  only if it is new",
+            "  pharos config put app.yaml app.yaml --check --wait",
+            "  pharos config put app.yaml app.yaml --request 'More threads'"
+        })
+final class ConfigPutCli implements Callable<Integer> {
+    /**
+     * Fields that stay as they are. The command also repeats their values, because older nodes
+     * ignore the parameter {@code keep}.
+     */
+    private static final List<String> KEPT = List.of("desc", "use", "effect", "schema");
+
+    @Mixin private TargetNode target = new TargetNode();
+    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private ConfigOptions options = new ConfigOptions();
+    @Mixin private ContentFile content = new ContentFile();
+    @Mixin private WaitOptions waiting = new WaitOptions();
+
+    @Parameters(
+            index = "1",
+            paramLabel = "FILE",
+            description = "The file with the content; - is stdin.")
+    private Path file = Path.of("");
+
+    @Option(
+            names = "--type",
+            paramLabel = "TYPE",
+            completionCandidates = Types.class,
+            description = {
+                "One of ${COMPLETION-CANDIDATES}.",
+                "By default the type stays; that of a new configuration follows its extension."
+            })
+    private Optional<String> type = Optional.empty();
+
+    @Option(
+            names = "--expect-md5",
+            paramLabel = "MD5",
+            description = "Publish only if the current content has this md5.")
+    private Optional<String> md5 = Optional.empty();
+
+    @Option(names = "--new", description = "Publish only if the configuration does not exist.")
+    private boolean fresh;
+
+    @Option(
+            names = "--check",
+            description =
+                    "Refuse YAML, JSON, XML or properties that do not parse; without it, warn.")
+    private boolean isChecked;
+
+    @Option(
+            names = "--request",
+            paramLabel = "NOTE",
+            description =
+                    "Make a change request with this note, instead of publishing. The option"
+                            + " --force has an effect only together with this option.")
+    private Optional<String> request = Optional.empty();
+
+    @Mixin private ForceOption force = new ForceOption();
+
+    @Override
+    public Integer call() throws IOException {
+        if (type.isPresent() && !ConfigContent.TYPES.contains(type.get())) {
+            String types = String.join(", ", ConfigContent.TYPES);
+            throw new IOException("--type: " + type.get() + " (expected: one of " + types + ")");
+        }
+        Map<String, String> condition = expected();
+        waiting.requirePublication(request.isEmpty(), "--request publishes nothing");
+        String text = content.read(file);
+        OpsClient ops = target.ops();
+        NodeClient node = ops.node();
+        Optional<JsonObject> before = ConfigCli.find(node, options);
+        Map<String, String> form = new TreeMap<>(options.toParameters(Map.of("content", text)));
+        type.or(() -> before.flatMap(one -> one.text("type")).filter(name -> !name.isEmpty()))
+                .or(() -> ConfigTypes.ofName(options.dataId()))
+                .ifPresent(name -> form.put("type", name));
+        check(ConfigContent.of(text, form.getOrDefault("type", ""), ""));
+        if (request.isPresent()) {
+            return propose(ops, text, request.get());
+        }
+        waiting.requireSupport(ops, options.key());
+        for (String field : KEPT) {
+            before.flatMap(one -> one.text(field)).ifPresent(value -> form.put(field, value));
+        }
+        form.put("keep", String.join(",", KEPT) + (type.isEmpty() ? ",type" : ""));
+        NodeClient.Response response = node.send(ConfigCli.CONFIGS, condition, form);
+        if (response.status() == HTTP_CONFLICT && (fresh || md5.isPresent())) {
+            throw new IOException(conflict(node));
+        }
+        if (!response.isSuccess()) {
+            throw node.refused(response);
+        }
+        format.line("published " + options);
+        new GrayWarnings(ops).of(options.key()).forEach(format::note);
+        Optional<JsonObject> after =
+                format.json() ? ConfigCli.find(node, options) : Optional.empty();
+        String published = ConfigContent.of(text, "", "").md5();
+        return waiting.finish(
+                DeliveryWait.ofConfig(ops, options.key(), published),
+                format,
+                json -> after.ifPresent(json::members));
+    }
+
+    private void check(ConfigContent proposed) throws IOException {
+        Optional<SyntaxProblem> problem = ConfigTypes.check(options.dataId(), proposed);
+        if (problem.isEmpty()) {
+            return;
+        }
+        String what = (file.toString().equals("-") ? "standard input" : file) + " " + problem.get();
+        if (isChecked) {
+            throw new IOException("not published: " + what);
+        }
+        if (request.isPresent() && !force.accepts(options.key(), Optional.of(file))) {
+            throw new IOException("no request was made: " + what + " (--force accepts it)");
+        }
+        format.note("pharos: warning: " + what + " (--check refuses such a content)");
+    }
+
+    private int propose(OpsClient ops, String text, String note) throws IOException {
+        Edit edit =
+                Edit.put(options.key(), text)
+                        .with("type", type)
+                        .with("baseMd5", fresh ? Optional.of(ConfigContent.NO_MD5) : md5);
+        JsonObject made =
+                ops.propose(
+                        options.key().namespace(),
+                        note,
+                        List.of(edit),
+                        force.parameters(List.of(options.key()), Map.of(options.key(), file)));
+        new RequestText(ops, made).outcome("created").forEach(format::line);
+        format.result(json -> json.object("request", to -> to.members(made)));
+        return 0;
+    }
+
+    /** Returns the condition as headers, so that the node checks it atomically with the publish. */
+    private Map<String, String> expected() throws IOException {
+        if (fresh && md5.isPresent()) {
+            throw new IOException(
+                    "--new and --expect-md5 exclude each other (expected: one of them)");
+        }
+        return fresh
+                ? Map.of("If-None-Match", "*")
+                : md5.map(tag -> Map.of("If-Match", '"' + tag + '"', "casMd5", tag))
+                        .orElse(Map.of());
+    }
+
+    private String conflict(NodeClient node) throws IOException {
+        Optional<String> found = ConfigCli.find(node, options).flatMap(one -> one.text("md5"));
+        if (fresh) {
+            return "not published: " + options + " exists already (without --new it is replaced)";
+        }
+        String expected = md5.orElse("");
+        if (found.isEmpty()) {
+            return absent(expected);
+        }
+        return "not published: the md5 of "
+                + options
+                + " is "
+                + found.get()
+                + " (expected: "
+                + expected
+                + "); it has changed meanwhile: review it, then put again";
+    }
+
+    private String absent(String expected) {
+        return "not published: there is no configuration "
+                + options
+                + ", so no content has the md5 "
+                + expected
+                + " (without --expect-md5 it is created)";
+    }
+
+    /** Completion candidates of {@code --type}. */
+    static final class Types extends ArrayList<String> {
+        private static final long serialVersionUID = 1;
+
+        Types() {
+            super(ConfigContent.TYPES);
+        }
+    }
+}

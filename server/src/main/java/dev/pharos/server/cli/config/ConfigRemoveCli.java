@@ -1,0 +1,81 @@
+package dev.pharos.server.cli.config;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.change.ConfigOptions;
+import dev.pharos.server.cli.change.DeliveryWait;
+import dev.pharos.server.cli.change.GrayWarnings;
+import dev.pharos.server.cli.change.RequestText;
+import dev.pharos.server.cli.change.StoredConfigs;
+import dev.pharos.server.cli.change.WaitOptions;
+import dev.pharos.server.cli.client.Edit;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.Words;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Command {@code config remove}: removes a configuration with a request, which can be undone. */
+@Command(
+        name = "remove",
+        description = "Remove a configuration; request rollback brings it back.",
+        footer = {
+            "",
+            "Examples:",
+            "  pharos config remove old.yaml --group shop",
+            "  pharos config remove old.yaml --namespace prod --request 'Not used any more'"
+        })
+final class ConfigRemoveCli implements Callable<Integer> {
+    @Mixin private TargetNode target = new TargetNode();
+    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private ConfigOptions options = new ConfigOptions();
+    @Mixin private WaitOptions waiting = new WaitOptions();
+
+    @Option(
+            names = "--request",
+            paramLabel = "NOTE",
+            description = "Make a change request with this note, instead of removing.")
+    private Optional<String> request = Optional.empty();
+
+    @Override
+    public Integer call() throws IOException {
+        waiting.requirePublication(request.isEmpty(), "--request publishes nothing");
+        OpsClient ops = target.ops();
+        ConfigKey key = options.key();
+        Optional<ConfigContent> found = new StoredConfigs(ops).find(key);
+        if (found.isEmpty()) {
+            format.note("pharos: there is no configuration " + options);
+            new GrayWarnings(ops).of(key).forEach(format::note);
+            return CliMain.NEGATIVE;
+        }
+        List<Edit> edits = List.of(Edit.remove(key).basedOn(found.get().md5()));
+        List<String> ending = new GrayWarnings(ops).ofRemovals(key.namespace(), Set.of(key));
+        JsonObject made;
+        if (request.isPresent()) {
+            made = ops.propose(key.namespace(), request.get(), edits, Map.of());
+        } else {
+            ops.requireUnprotected(key.namespace(), "add --request NOTE");
+            made =
+                    ops.publish(key.namespace(), "Remove " + Words.name(key), edits, Map.of())
+                            .orElseThrow(() -> new IOException(options + " was removed meanwhile"));
+        }
+        new RequestText(ops, made)
+                .outcome(request.isPresent() ? "created" : "removed " + options + " with")
+                .forEach(format::line);
+        ending.forEach(format::note);
+        return waiting.finish(
+                DeliveryWait.ofRequest(ops, made),
+                format,
+                json -> json.object("request", to -> to.members(made)));
+    }
+}

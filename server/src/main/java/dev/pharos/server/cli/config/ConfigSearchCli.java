@@ -1,0 +1,87 @@
+package dev.pharos.server.cli.config;
+
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.Words;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Command {@code config search}: finds a text or a key in all namespaces. */
+@Command(
+        name = "search",
+        description = {
+            "Find a text or a dotted key in all configurations that you may read, ignoring case.",
+            "The exit code is 1 when nothing is found."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  pharos config search db.example.com",
+            "  pharos config search spring.datasource.url --namespace prod"
+        })
+final class ConfigSearchCli implements Callable<Integer> {
+    @Mixin private TargetNode target = new TargetNode();
+    @Mixin private OutputFormat format = new OutputFormat();
+
+    @Parameters(paramLabel = "TEXT", description = "What to find in contents and data IDs.")
+    private String text = "";
+
+    @Option(names = "--namespace", paramLabel = "ID", description = "Only in this namespace.")
+    private Optional<String> namespace = Optional.empty();
+
+    @Option(names = "--limit", paramLabel = "N", description = "Show so many configurations (100).")
+    private int limit = 100;
+
+    @Override
+    public Integer call() throws IOException {
+        if (limit < 1 || limit == Integer.MAX_VALUE) {
+            throw new IOException("--limit: " + limit + " (expected: a number from 1)");
+        }
+        Map<String, String> search = new TreeMap<>(Map.of("text", text));
+        namespace.ifPresent(id -> search.put("namespaceId", Namespace.of(id).id()));
+        List<JsonObject> found = target.ops().pages("/config/search", search, limit + 1);
+        List<JsonObject> hits = found.stream().limit(limit).toList();
+        for (JsonObject hit : hits) {
+            String name = hit.text("namespaceId", "") + "/" + Words.name(hit);
+            List<JsonObject> lines = hit.objects("lines");
+            if (lines.isEmpty()) {
+                format.line(name + ": in its data ID");
+            }
+            lines.forEach(
+                    line ->
+                            format.line(
+                                    name
+                                            + ":"
+                                            + line.text("number", "")
+                                            + ": "
+                                            + line.text("text", "")));
+            long more = hit.number("lineCount", 0) - lines.size();
+            if (more > 0) {
+                format.line(name + ": and " + Words.count(more, "more line"));
+            }
+        }
+        format.result(
+                json ->
+                        json.objects("configs", hits, JsonWriter::members)
+                                .flag("hasMore", found.size() > limit));
+        if (found.size() > limit) {
+            format.note("more configurations have it (--limit N shows more than " + limit + ")");
+        }
+        if (hits.isEmpty()) {
+            format.note("pharos: no configuration that you may read has " + text);
+        }
+        return hits.isEmpty() ? CliMain.NEGATIVE : 0;
+    }
+}

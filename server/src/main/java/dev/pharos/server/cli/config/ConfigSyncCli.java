@@ -1,0 +1,275 @@
+package dev.pharos.server.cli.config;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.cli.change.ApplyOptions;
+import dev.pharos.server.cli.change.ContentFile;
+import dev.pharos.server.cli.change.GrayWarnings;
+import dev.pharos.server.cli.change.LineDiff;
+import dev.pharos.server.cli.change.StoredConfigs;
+import dev.pharos.server.cli.client.Edit;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.folder.ConfigFolder;
+import dev.pharos.server.cli.folder.SyncPlan;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.Progress;
+import dev.pharos.server.cli.output.Words;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Command {@code config sync}: compares a folder with a namespace, and publishes what differs. */
+@Command(
+        name = "sync",
+        description = {
+            "Show how the files DIR/GROUP/DATA_ID differ from a namespace; with --apply, publish"
+                    + " them as one change that can be rolled back.",
+            "Types, descriptions, apps and tags stay, and so do line endings. Hidden files, backups"
+                    + " of editors and files directly in DIR are left out."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  pharos config pull configs --namespace prod     once, to begin",
+            "  pharos config sync configs                      show the differences",
+            "  pharos config sync configs --apply --prune --wait --note \"$COMMIT\"",
+            "  pharos config sync configs --request 'New pool'",
+            "",
+            "Exit codes: 0 nothing to change, or done; 1 differences without --apply, or",
+            "listeners lag; 2 failure, such as a file that does not parse; 3 no node."
+        })
+final class ConfigSyncCli implements Callable<Integer> {
+    private static final int NAMED_MAX = 10;
+
+    @Mixin private TargetNode target = new TargetNode();
+    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private ContentFile content = new ContentFile();
+    @Mixin private ApplyOptions apply = new ApplyOptions();
+
+    @Parameters(paramLabel = "DIR", description = "The folder, with a folder for each group.")
+    private Path root = Path.of("");
+
+    @Option(
+            names = "--namespace",
+            paramLabel = "ID",
+            description = "By default the one that DIR was pulled from.")
+    private Optional<String> namespace = Optional.empty();
+
+    @Option(names = "--prune", description = "Also remove configurations that have no file.")
+    private boolean prunes;
+
+    @Option(
+            names = "--max-removals",
+            paramLabel = "N",
+            description =
+                    "Let --prune remove up to so many. By default: half of the namespace that DIR"
+                            + " was pulled from, and nothing in another.")
+    private Optional<Integer> removalsMax = Optional.empty();
+
+    @Option(
+            names = "--brief",
+            description = "Name what differs, but show no contents, which may be secret.")
+    private boolean isBrief;
+
+    @Override
+    public Integer call() throws IOException {
+        apply.check();
+        if (!Files.exists(root)) {
+            throw new IOException("there is no folder " + root + " (config pull makes one)");
+        }
+        ConfigFolder folder = ConfigFolder.scan(root, namespace);
+        OpsClient ops = target.ops();
+        Progress progress = new Progress(format.err());
+        SortedMap<ConfigKey, ConfigContent> stored =
+                new StoredConfigs(ops).all(folder.namespace(), progress);
+        folder.index()
+                .namespace()
+                .filter(one -> !one.equals(folder.namespace()))
+                .ifPresent(
+                        one ->
+                                format.note(
+                                        root
+                                                + " was pulled from "
+                                                + one.id()
+                                                + ", not from "
+                                                + folder.namespace().id()));
+        noteSome("left out: ", folder.leftOut());
+        if (folder.files().isEmpty()
+                && folder.problems().isEmpty()
+                && !(stored.isEmpty() && folder.index().namespace().isPresent())) {
+            throw new IOException(
+                    "nothing was changed: "
+                            + root
+                            + " has no configurations (expected: files in "
+                            + root.resolve("GROUP").resolve("DATA_ID")
+                            + ")");
+        }
+        SyncPlan plan = SyncPlan.of(folder, stored, content::decodeOneOfMany, prunes, progress);
+        Map<String, String> forced =
+                apply.force().parameters(folder.files().keySet(), folder.files());
+        show(folder, plan);
+        showGrays(new GrayWarnings(ops), folder.namespace(), plan);
+        Consumer<JsonWriter> shown = json -> write(json, folder, plan);
+        Optional<String> obstacle = obstacle(folder, plan);
+        if (obstacle.isPresent()) {
+            format.result(shown);
+            throw new IOException("nothing was changed: " + obstacle.get());
+        }
+        List<Edit> edits = plan.differences().stream().map(SyncPlan.Difference::edit).toList();
+        return apply.make(
+                ops,
+                edits,
+                forced,
+                "Sync " + root.toAbsolutePath().normalize().getFileName(),
+                format,
+                shown);
+    }
+
+    /**
+     * Names the gray releases that make clients differ from the folder. A publication names the
+     * gray releases of its own changes afterwards.
+     */
+    private void showGrays(GrayWarnings grays, Namespace namespace, SyncPlan plan) {
+        Set<ConfigKey> removed = new HashSet<>();
+        Set<ConfigKey> changed = new HashSet<>();
+        plan.differences()
+                .forEach(
+                        one ->
+                                (one.kind().equals("removed") ? removed : changed)
+                                        .add(one.edit().key()));
+        grays.ofRemovals(namespace, removed).forEach(format::note);
+        grays.of(
+                        namespace,
+                        key ->
+                                !removed.contains(key)
+                                        && !(apply.applies() && changed.contains(key)))
+                .forEach(format::note);
+    }
+
+    private Optional<String> obstacle(ConfigFolder folder, SyncPlan plan) {
+        if (!plan.problems().isEmpty()) {
+            return Optional.of(
+                    Words.count(plan.problems().size(), "file")
+                            + " cannot be published; see above");
+        }
+        List<ConfigKey> unparsed =
+                plan.unparsed().keySet().stream()
+                        .filter(
+                                key ->
+                                        !apply.force()
+                                                .accepts(
+                                                        key,
+                                                        Optional.ofNullable(
+                                                                folder.files().get(key))))
+                        .toList();
+        if (!unparsed.isEmpty()) {
+            return Optional.of(
+                    Words.count(unparsed.size(), "file")
+                            + " cannot be parsed; see above (--force="
+                            + Words.quoted(Words.name(unparsed.getFirst()))
+                            + " accepts one file, and --force accepts all)");
+        }
+        long removals = plan.count("removed");
+        Optional<String> doubt =
+                removalsMax.isEmpty()
+                        ? plan.doubtAboutRemovals()
+                        : removalsMax
+                                .filter(max -> removals > max)
+                                .map(
+                                        max ->
+                                                "--prune would remove "
+                                                        + removals
+                                                        + ", which is more than "
+                                                        + max);
+        return doubt.map(
+                reason ->
+                        reason
+                                + " (check DIR and --namespace; if it is meant, add --max-removals "
+                                + removals
+                                + ")");
+    }
+
+    private void show(ConfigFolder folder, SyncPlan plan) {
+        if (!format.json()) {
+            for (SyncPlan.Difference one : plan.differences()) {
+                format.line("=== " + Words.name(one.edit().key()) + ": " + one.kind());
+                lines(one).forEach(format::line);
+            }
+        }
+        plan.withoutFile().forEach(key -> format.line("no file: " + Words.name(key)));
+        if (!plan.withoutFile().isEmpty()) {
+            format.line(
+                    "configurations without a file stay: --prune removes them, config pull fetches"
+                            + " them");
+        }
+        noteSome("line endings and byte-order marks are not taken from: ", plan.adapted());
+        String pair = root + " and the namespace " + folder.namespace().id();
+        if (!plan.differences().isEmpty()) {
+            format.line(
+                    pair
+                            + ": "
+                            + plan.count("new")
+                            + " new, "
+                            + plan.count("changed")
+                            + " changed, "
+                            + plan.count("removed")
+                            + " removed");
+        } else if (plan.problems().isEmpty()) {
+            format.line(
+                    pair + ": nothing to change in " + Words.count(folder.files().size(), "file"));
+        }
+        plan.warnings().forEach(format::note);
+        plan.problems().forEach(format::note);
+        plan.unparsed().values().forEach(format::note);
+    }
+
+    private void write(JsonWriter json, ConfigFolder folder, SyncPlan plan) {
+        json.text("namespaceId", folder.namespace().id())
+                .flag("same", plan.differences().isEmpty() && plan.problems().isEmpty())
+                .objects(
+                        "changes",
+                        plan.differences(),
+                        (to, one) ->
+                                to.text("groupName", one.edit().key().group())
+                                        .text("dataId", one.edit().key().dataId())
+                                        .text("change", one.kind())
+                                        .texts("lines", lines(one)))
+                .texts("withoutFile", plan.withoutFile().stream().map(Words::name).toList())
+                .texts("leftOut", folder.leftOut())
+                .texts("warnings", plan.warnings())
+                .texts(
+                        "problems",
+                        Stream.concat(plan.problems().stream(), plan.unparsed().values().stream())
+                                .toList());
+    }
+
+    private List<String> lines(SyncPlan.Difference one) {
+        return isBrief ? List.of() : LineDiff.between(one.before(), one.after());
+    }
+
+    private void noteSome(String title, List<String> files) {
+        if (!files.isEmpty()) {
+            int others = files.size() - NAMED_MAX;
+            format.note(
+                    title
+                            + String.join(", ", files.stream().limit(NAMED_MAX).toList())
+                            + (others > 0 ? " and " + others + " more" : ""));
+        }
+    }
+}

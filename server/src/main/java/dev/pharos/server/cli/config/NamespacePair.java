@@ -1,0 +1,111 @@
+package dev.pharos.server.cli.config;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.change.LineDiff;
+import dev.pharos.server.cli.change.RequestText;
+import dev.pharos.server.cli.change.StoredConfigs;
+import dev.pharos.server.cli.client.OpsClient;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** Options that name two namespaces, and the differences between those. */
+final class NamespacePair {
+    @Option(
+            names = "--from",
+            required = true,
+            paramLabel = "ID",
+            description = "The namespace with the newer state, such as test.")
+    private String from = "";
+
+    @Option(
+            names = "--to",
+            required = true,
+            paramLabel = "ID",
+            description = "The namespace that would get it, such as prod.")
+    private String to = "";
+
+    @Option(names = "--group", paramLabel = "NAME", description = "Only this group.")
+    private Optional<String> group = Optional.empty();
+
+    Namespace from() {
+        return Namespace.of(from);
+    }
+
+    Namespace to() {
+        return Namespace.of(to);
+    }
+
+    /** Returns the configurations of both, each with its {@code state}. */
+    List<JsonObject> compare(OpsClient ops) throws IOException {
+        if (from.isBlank() || to.isBlank()) {
+            throw new IOException("--from or --to is empty (expected: an ID, such as public)");
+        }
+        Map<String, String> search =
+                Map.of(
+                        "namespaceId",
+                        from().id(),
+                        "targetNamespaceId",
+                        to().id(),
+                        "groupName",
+                        group.orElse(""));
+        // The node also finds groups that only contain the name.
+        List<JsonObject> pairs =
+                ops.pages("/config/compare", search, Integer.MAX_VALUE).stream()
+                        .filter(one -> group.isEmpty() || group.equals(one.text("groupName")))
+                        .toList();
+        if (pairs.isEmpty() && group.isPresent()) {
+            throw new IOException("neither namespace has the group " + group.get());
+        }
+        return pairs;
+    }
+
+    /** Returns how a configuration differs, in a few words. */
+    String state(JsonObject pair) {
+        return switch (pair.text("state", "")) {
+            case "missing" -> "only in " + from().id();
+            case "extra" -> "only in " + to().id();
+            default -> "differs in " + String.join(", ", pair.texts("differences"));
+        };
+    }
+
+    /** Returns what would change in the target if it got the configuration of the source. */
+    List<String> diff(OpsClient ops, JsonObject pair) throws IOException {
+        List<String> lines = new ArrayList<>();
+        pair.object("source")
+                .ifPresent(
+                        source ->
+                                lines.addAll(RequestText.metadata(pair.object("target"), source)));
+        if (!pair.flag("metadataOnly", false)) {
+            lines.addAll(
+                    LineDiff.between(
+                            content(ops, pair, "target", to()),
+                            content(ops, pair, "source", from())));
+        }
+        return lines;
+    }
+
+    static ConfigKey key(Namespace namespace, JsonObject pair) {
+        return new ConfigKey(namespace, pair.text("groupName", ""), pair.text("dataId", ""));
+    }
+
+    static String md5(JsonObject pair, String side) {
+        return pair.object(side).flatMap(one -> one.text("md5")).orElse(ConfigContent.NO_MD5);
+    }
+
+    private static String content(OpsClient ops, JsonObject pair, String side, Namespace namespace)
+            throws IOException {
+        return pair.has(side)
+                ? new StoredConfigs(ops)
+                        .find(key(namespace, pair))
+                        .map(ConfigContent::text)
+                        .orElse("")
+                : "";
+    }
+}

@@ -1,0 +1,89 @@
+package dev.pharos.server.cli.migrate;
+
+import dev.pharos.server.bootstrap.StartCheck;
+import dev.pharos.server.cli.options.StartOptions;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.storage.DatabaseReport;
+import dev.pharos.server.storage.tables.DatabaseInspector;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Command {@code migrate check}: examines the database that a node would use. */
+@Command(
+        name = "check",
+        description = {
+            "Examine the database in the settings of a node, such as that of a Nacos, and print"
+                    + " what a start would do. Nothing is changed."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  pharos migrate check",
+            "  pharos migrate check --conf /opt/nacos/conf/application.properties -m cluster"
+        })
+final class MigrateCheckCli implements Callable<Integer> {
+    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private StartOptions options = new StartOptions();
+
+    @Override
+    public Integer call() throws IOException, SettingException {
+        DatabaseReport report =
+                DatabaseInspector.inspect(StartCheck.database(options.check().loaded()));
+        if (format.json()) {
+            printJson(report);
+        } else {
+            print(report);
+        }
+        return 0;
+    }
+
+    private void print(DatabaseReport report) {
+        TextTable table = new TextTable("DATABASE", report.place());
+        table.row("SERVER", report.server());
+        table.row("TABLES OF", report.schema());
+        report.counts().forEach((name, count) -> table.row(name, String.valueOf(count)));
+        table.print(format.out());
+        format.out().println();
+        if (report.oddRows().isEmpty()) {
+            format.out().println("no odd rows");
+        } else {
+            TextTable odd = new TextTable("ODD ROWS", "COUNT", "FOR EXAMPLE", "EFFECT");
+            for (DatabaseReport.OddRows one : report.oddRows()) {
+                odd.row(one.kind(), String.valueOf(one.count()), one.example(), one.effect());
+            }
+            odd.print(format.out());
+        }
+        format.out().println();
+        report.start().forEach(step -> format.out().println("a start " + step));
+    }
+
+    private void printJson(DatabaseReport report) {
+        format.print(
+                json ->
+                        json.text("database", report.place())
+                                .text("server", report.server())
+                                .text("tablesOf", report.schema())
+                                .object("rows", counts -> report.counts().forEach(counts::number))
+                                .array(
+                                        "oddRows",
+                                        report.oddRows(),
+                                        (array, one) ->
+                                                array.element(
+                                                        members ->
+                                                                members.text("kind", one.kind())
+                                                                        .number(
+                                                                                "count",
+                                                                                one.count())
+                                                                        .text(
+                                                                                "example",
+                                                                                one.example())
+                                                                        .text(
+                                                                                "effect",
+                                                                                one.effect())))
+                                .texts("start", report.start()));
+    }
+}

@@ -1,0 +1,176 @@
+package dev.pharos.server.cli.migrate;
+
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.Progress;
+import dev.pharos.server.cli.output.TextTable;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Command {@code migrate}: takes over from a running Nacos. */
+@Command(
+        name = "migrate",
+        description = "Take over from a running Nacos, or from its database.",
+        subcommands = {MigrateCheckCli.class, MigrateMergeCli.class},
+        synopsisSubcommandLabel = "COMMAND",
+        footer = {
+            "",
+            "Examples:",
+            "  pharos migrate check                                the database in the settings",
+            "  pharos migrate import --nacos 10.0.0.5:8848",
+            "  pharos migrate import --nacos 10.0.0.5:8848 --user nacos --password-file secret",
+            "  pharos migrate compare --nacos 10.0.0.5:8848"
+        })
+public final class MigrateCli {
+    @Command(
+            name = "import",
+            description = {
+                "Copy configurations, namespaces and persistent services from a running Nacos"
+                        + " (1.1.3 to 3.0) or Pharos.",
+                "",
+                "It can be repeated: what has changed there is updated. What was changed here"
+                        + " since, or was here before, is kept and listed, and the exit code is 1."
+                        + " Ephemeral instances are not copied, as their clients register them"
+                        + " again. Nacos shows gray releases for addresses, but not those for tags."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  pharos migrate import --nacos 10.0.0.5:8848",
+                "  pharos migrate import --nacos https://nacos.example.com/nacos --user nacos"
+            })
+    int load(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Mixin SourceLogin source,
+            @Option(names = "--overwrite", description = "Replace what was changed here, too.")
+                    boolean overwrites)
+            throws IOException {
+        ImportReport report =
+                new Importer(source.reader(), target.node(), overwrites)
+                        .run(new Progress(format.err()));
+        if (format.json()) {
+            printJson(format, report);
+        } else {
+            print(format, report);
+        }
+        if (report.count(ImportResult.FAILED) > 0) {
+            return CliMain.FAILED;
+        }
+        return report.count(ImportResult.KEPT) > 0 ? CliMain.NEGATIVE : 0;
+    }
+
+    @Command(
+            description = {
+                "Compare the configurations that a running Nacos and this node serve: contents,"
+                        + " md5, and gray releases for addresses.",
+                "The exit code is 0 when they are equal and 1 when they differ."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  pharos migrate compare --nacos 10.0.0.5:8848",
+                "  pharos migrate compare --nacos 10.0.0.5:8848 --server 10.0.0.11:8848 --json"
+            })
+    int compare(@Mixin TargetNode target, @Mixin OutputFormat format, @Mixin SourceLogin source)
+            throws IOException {
+        Comparison comparison = new Comparison(source.reader(), target.node());
+        SortedSet<Difference> differences = comparison.run(new Progress(format.err()));
+        if (format.json()) {
+            format.print(
+                    json ->
+                            json.number("configurations", comparison.compared())
+                                    .array(
+                                            "differences",
+                                            differences,
+                                            (array, one) ->
+                                                    array.element(members -> write(members, one))));
+        } else {
+            if (!differences.isEmpty()) {
+                TextTable table =
+                        new TextTable("CONFIGURATION", "DIFFERENCE", "MD5 THERE", "MD5 HERE");
+                for (Difference one : differences) {
+                    table.row(one.key().toString(), one.description(), one.there(), one.here());
+                }
+                table.print(format.out());
+            }
+            format.out()
+                    .println(
+                            comparison.compared()
+                                    + " configurations, "
+                                    + differences.size()
+                                    + " differences");
+        }
+        return differences.isEmpty() ? 0 : CliMain.NEGATIVE;
+    }
+
+    private static void write(JsonWriter json, Difference one) {
+        json.text("namespace", one.key().namespace().id())
+                .text("group", one.key().group())
+                .text("dataId", one.key().dataId())
+                .text("difference", one.description())
+                .text("md5There", one.there())
+                .text("md5Here", one.here());
+    }
+
+    private static void print(OutputFormat format, ImportReport report) {
+        TextTable table =
+                new TextTable(
+                        Stream.concat(
+                                        Stream.of(""),
+                                        Arrays.stream(ImportResult.values()).map(Enum::name))
+                                .toArray(String[]::new));
+        for (ImportReport.Kind kind : ImportReport.Kind.values()) {
+            table.row(
+                    Stream.concat(
+                                    Stream.of(kind.label()),
+                                    Arrays.stream(ImportResult.values())
+                                            .map(one -> String.valueOf(report.count(kind, one))))
+                            .toArray(String[]::new));
+        }
+        table.print(format.out());
+        if (!report.open().isEmpty()) {
+            format.out().println();
+            TextTable open = new TextTable("NOT IMPORTED", "REASON");
+            report.open().forEach(open::row);
+            open.print(format.out());
+        }
+        if (report.count(ImportResult.KEPT) > 0) {
+            format.err().println("pharos: --overwrite replaces what was kept");
+        }
+    }
+
+    private static void printJson(OutputFormat format, ImportReport report) {
+        format.print(
+                json -> {
+                    for (ImportReport.Kind kind : ImportReport.Kind.values()) {
+                        json.object(
+                                kind.label().replace(" r", "R"),
+                                counts -> {
+                                    for (ImportResult one : ImportResult.values()) {
+                                        counts.number(
+                                                one.name().toLowerCase(Locale.ROOT),
+                                                report.count(kind, one));
+                                    }
+                                });
+                    }
+                    json.array(
+                            "notImported",
+                            report.open().entrySet(),
+                            (array, entry) -> array.element(one -> writeOpen(one, entry)));
+                });
+    }
+
+    private static void writeOpen(JsonWriter json, Map.Entry<String, String> entry) {
+        json.text("name", entry.getKey()).text("reason", entry.getValue());
+    }
+}

@@ -1,0 +1,124 @@
+package dev.pharos.server.cli.migrate;
+
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.backup.PendingRestore;
+import dev.pharos.server.bootstrap.StartCheck;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.backup.OfflineDataFolder;
+import dev.pharos.server.cli.backup.OfflineNode;
+import dev.pharos.server.cli.options.StartOptions;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.settings.LoadedSettings;
+import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.storage.ConflictException;
+import dev.pharos.server.storage.ConflictPolicy;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Command {@code migrate merge}: merges the configurations of a data folder into its database. */
+@Command(
+        name = "merge",
+        description = {
+            "Merge the configurations in the data folder of a stopped node into the database in its"
+                    + " settings.",
+            "",
+            "The first start with a database does the same, but stops when both have other"
+                    + " configurations. Without --keep, this command lists them, changes nothing,"
+                    + " and the exit code is 1. What only one of them has is kept in any case."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  pharos migrate merge",
+            "  pharos migrate merge --keep database",
+            "  pharos migrate merge --keep folder --conf my.properties --data /var/lib/pharos"
+        })
+final class MigrateMergeCli implements Callable<Integer> {
+    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private StartOptions options = new StartOptions();
+
+    @Option(
+            names = "--keep",
+            paramLabel = "database|folder",
+            description = "Which of two different versions becomes valid.")
+    private Optional<String> keep = Optional.empty();
+
+    @Override
+    public Integer call() throws IOException, SettingException {
+        ConflictPolicy policy = policy();
+        LoadedSettings loaded = options.withDatabase();
+        StartCheck.database(loaded); // fails without one
+        try (DataFolder folder = DataFolder.open(options.data())) {
+            merge(folder, loaded, policy);
+            if (format.json()) {
+                format.print(json -> json.flag("merged", true));
+            } else {
+                format.out().println("the database has the configurations of " + folder.path());
+            }
+            return 0;
+        } catch (ConflictException e) {
+            print(e);
+            return CliMain.NEGATIVE;
+        }
+    }
+
+    /** A merge takes the place of a restore that the folder waits for. */
+    private static void merge(DataFolder folder, LoadedSettings loaded, ConflictPolicy policy)
+            throws IOException {
+        Optional<PendingRestore> restore = PendingRestore.read(folder.path());
+        if (restore.isPresent()) {
+            restore.get().complete();
+        }
+        try (OfflineDataFolder still = OfflineDataFolder.of(folder, false)) {
+            OfflineNode.open(still, folder, loaded, policy).close();
+        } catch (IOException e) {
+            if (restore.isPresent()) {
+                restore.get().write();
+            }
+            throw e;
+        }
+    }
+
+    private ConflictPolicy policy() throws IOException {
+        return switch (keep.orElse("")) {
+            case "" -> ConflictPolicy.STOP;
+            case "database" -> ConflictPolicy.DATABASE;
+            case "folder" -> ConflictPolicy.FOLDER;
+            default ->
+                    throw new IOException(
+                            "--keep: " + keep.orElse("") + " (expected: database or folder)");
+        };
+    }
+
+    private void print(ConflictException e) {
+        if (format.json()) {
+            format.print(
+                    json ->
+                            json.flag("merged", false)
+                                    .array(
+                                            "differences",
+                                            e.conflicts(),
+                                            (array, one) ->
+                                                    array.element(members -> write(members, one))));
+            return;
+        }
+        TextTable table = new TextTable("CONFIGURATION", "MD5 IN FOLDER", "MD5 IN DATABASE");
+        for (ConflictException.Conflict one : e.conflicts()) {
+            table.row(one.key().toString(), one.folder(), one.database());
+        }
+        table.print(format.out());
+        format.err().println("pharos: nothing is changed; --keep database or --keep folder merges");
+    }
+
+    private static void write(JsonWriter json, ConflictException.Conflict one) {
+        json.text("name", one.key().toString())
+                .text("md5InFolder", one.folder())
+                .text("md5InDatabase", one.database());
+    }
+}

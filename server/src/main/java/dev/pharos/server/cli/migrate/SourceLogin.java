@@ -1,0 +1,92 @@
+package dev.pharos.server.cli.migrate;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.migrate.source.ServerReader;
+import java.io.Console;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** Options that select another server, and log in there. */
+final class SourceLogin {
+    private static final String BEARER = "Bearer ";
+
+    /**
+     * Paths of logins: of 3.0, and before. On the older one, a server that requires no login of
+     * clients gives out no token for operators.
+     */
+    private static final List<String> PATHS = List.of("/v3/auth/user/login", "/v1/auth/login");
+
+    @Option(
+            names = "--nacos",
+            required = true,
+            paramLabel = "URL",
+            description = "The running server: HOST:PORT, or a URL with its context path.")
+    private String server = "";
+
+    @Option(names = "--user", paramLabel = "NAME", description = "A user of that server.")
+    private String user = "";
+
+    @Option(
+            names = "--password-file",
+            paramLabel = "FILE",
+            description = "File with the password of the user; without it, the command asks.")
+    private Optional<Path> file = Optional.empty();
+
+    ServerReader reader() throws IOException {
+        NodeClient client = NodeClient.forAddress("--nacos", server);
+        if (!user.isEmpty()) {
+            client.withToken(Optional.of(token(client, password())));
+        }
+        return ServerReader.of(client, "--user NAME --password-file FILE");
+    }
+
+    private String password() throws IOException {
+        if (file.isPresent()) {
+            return Files.readString(file.get(), UTF_8).strip();
+        }
+        return Optional.ofNullable(System.console())
+                .filter(Console::isTerminal)
+                .map(console -> console.readPassword("Password of %s: ", user))
+                .map(String::new)
+                .orElseThrow(
+                        () ->
+                                new IOException(
+                                        "no password (expected: --password-file FILE, or a"
+                                                + " terminal)"));
+    }
+
+    private String token(NodeClient client, String password) throws IOException {
+        String refusal = "";
+        for (String path : PATHS) {
+            NodeClient.Response response =
+                    client.send(path, Map.of(), Map.of("username", user, "password", password));
+            Optional<String> token =
+                    response.isSuccess() ? token(response.body()) : Optional.empty();
+            if (token.isPresent()) {
+                return token.get();
+            }
+            refusal = response.body().strip();
+        }
+        throw new IOException(client.base() + " refuses the login of " + user + ": " + refusal);
+    }
+
+    /** Returns the token in the response to a login; that of 1.1.3 has it in another form. */
+    private static Optional<String> token(String body) {
+        JsonObject json = Json.parse(body);
+        return json.scalar("accessToken")
+                .or(
+                        () ->
+                                json.scalar("data")
+                                        .filter(text -> text.startsWith(BEARER))
+                                        .map(text -> text.substring(BEARER.length())));
+    }
+}

@@ -1,0 +1,51 @@
+package dev.pharos.server.cli.migrate.source;
+
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.JsonWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Cluster of a service as a server shows it.
+ *
+ * @param checker members of the health checker
+ */
+public record ClusterCopy(
+        SortedMap<String, String> checker,
+        int checkPort,
+        boolean checksInstancePort,
+        SortedMap<String, String> metadata) {
+    /** Cluster that a server creates for an instance. */
+    public static final ClusterCopy DEFAULT =
+            new ClusterCopy(new TreeMap<>(Map.of("type", "TCP")), 80, true, new TreeMap<>());
+
+    private static final String CODE = "expectedResponseCode";
+
+    static ClusterCopy of(JsonObject json, String port, String usesInstancePort) {
+        SortedMap<String, String> checker = json.textMap("healthChecker");
+        checker.remove("customHeaders"); // the parsed form of another member
+        return new ClusterCopy(
+                checker,
+                json.integer(port, DEFAULT.checkPort),
+                json.flag(usesInstancePort, true),
+                json.textMap("metadata"));
+    }
+
+    /** Returns the health checker as JSON, with its one number as such. */
+    public String checkerJson() {
+        byte[] json =
+                JsonWriter.object(
+                        members ->
+                                checker.forEach(
+                                        (name, value) -> {
+                                            if (name.equals(CODE)) {
+                                                members.number(name, Long.parseLong(value));
+                                            } else {
+                                                members.text(name, value);
+                                            }
+                                        }));
+        return new String(json, StandardCharsets.UTF_8);
+    }
+}

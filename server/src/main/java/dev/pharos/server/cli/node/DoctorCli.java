@@ -1,0 +1,294 @@
+package dev.pharos.server.cli.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.FindingJson;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.client.GrpcProbe;
+import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.options.StartOptions;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.options.TlsOptions;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.logging.LogText;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.spi.finding.Phrase;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.URL;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Command {@code doctor}: prints the findings of a node, whether it runs or not. */
+@Command(
+        name = "doctor",
+        description = {
+            "Print what is wrong with a node, and what helps; exit with 1 if anything is.",
+            "If the node is down, check what its start needs."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  pharos doctor",
+            "  pharos doctor --language zh",
+            "  pharos doctor --server 10.0.0.7:8848 --json"
+        })
+public final class DoctorCli implements Callable<Integer> {
+    private static final int PORT_MAX = 65_535;
+    private static final Duration FINDINGS_DELAY = Duration.ofSeconds(6);
+    private static final Duration POLL = Duration.ofMillis(250);
+    private static final Phrase NONE = new Phrase("no findings", "未发现问题");
+    private static final Phrase DOWN =
+            new Phrase(
+                    "no node runs on {folder}; checked what its start needs, except the content"
+                            + " of its Raft log and snapshots, the database and the other nodes",
+                    "{folder} 上没有节点在运行；已检查启动所需的条件，但未检查 Raft 日志和快照的内容、数据库及其他节点");
+    private static final Phrase URGENT = new Phrase("  URGENT", "  紧急");
+    private static final Phrase SINCE = new Phrase("  since:  ", "  始于：");
+    private static final Phrase CAUSE = new Phrase("  cause:  ", "  原因：");
+    private static final Phrase REMEDY = new Phrase("  remedy: ", "  处理：");
+
+    /** Codes of findings that say in other words than health why writes are refused. */
+    private static final Set<String> REFUSING =
+            Stream.of(
+                            FindingKind.DISK_FULL,
+                            FindingKind.DISK_FAILED,
+                            FindingKind.LEADER_EXPECTED,
+                            FindingKind.NO_MAJORITY,
+                            FindingKind.MAJORITY_WIPED,
+                            FindingKind.NOT_FOUNDED,
+                            FindingKind.DATABASE_DENIED,
+                            FindingKind.DATABASE_UNREACHABLE,
+                            FindingKind.DATABASE_UNUSABLE,
+                            FindingKind.DATABASE_REPLACED,
+                            FindingKind.STORE_NOT_SHARED,
+                            FindingKind.REMOVALS_HELD)
+                    .map(FindingKind::code)
+                    .collect(Collectors.toUnmodifiableSet());
+
+    /** The findings, and whether a node has answered. */
+    private record Report(boolean isRunning, List<JsonObject> findings) {}
+
+    /** Asks a node for its health. */
+    interface HealthSource {
+        JsonObject read() throws IOException;
+    }
+
+    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private StartOptions start = new StartOptions();
+    @Mixin private TlsOptions tls = new TlsOptions();
+
+    @Option(
+            names = "--server",
+            paramLabel = "HOST:PORT",
+            description = "Check this node or proxy as a client would, at both of its ports.")
+    private Optional<String> server = Optional.empty();
+
+    @Option(
+            names = "--grpc-offset",
+            paramLabel = "N",
+            description = "With --server: distance from the HTTP port to the gRPC port (1000).")
+    private int grpcOffset = 1000;
+
+    @Option(
+            names = "--language",
+            paramLabel = "en|zh",
+            description = "English or Chinese; by default that of the locale.")
+    private Optional<String> language = Optional.empty();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (language.filter(name -> !name.matches("en|zh")).isPresent()) {
+            throw new IOException("--language " + language.get() + " (expected: en or zh)");
+        }
+        Report report = server.isPresent() ? ofServer(server.get()) : ofFolder(start.dataOfStart());
+        List<JsonObject> findings = report.findings();
+        if (format.json()) {
+            format.print(
+                    json ->
+                            json.flag("running", report.isRunning())
+                                    .raw("findings", TargetNode.toJsonArray(findings)));
+        } else if (findings.isEmpty()) {
+            format.out().println(text(NONE));
+        } else {
+            findings.forEach(this::print);
+        }
+        return findings.isEmpty() ? 0 : CliMain.NEGATIVE;
+    }
+
+    private Report ofServer(String address) throws IOException, InterruptedException {
+        NodeClient node = new TargetNode(address, tls).client();
+        URL url = URI.create(node.base()).toURL();
+        int port = url.getPort() < 0 ? url.getDefaultPort() : url.getPort();
+        int grpcPort = port + grpcOffset;
+        if (grpcPort < 1 || grpcPort > PORT_MAX) {
+            throw new IOException(
+                    "the gRPC port would be "
+                            + grpcPort
+                            + " (expected: 1.."
+                            + PORT_MAX
+                            + "; see --grpc-offset)");
+        }
+        List<JsonObject> all = new ArrayList<>();
+        boolean isRunning = false;
+        Optional<Phrase> absence = Optional.empty();
+        try {
+            all.addAll(ask(node));
+            isRunning = true;
+        } catch (IOException e) {
+            all.add(json(unreachable(url.getHost() + ":" + port, e)));
+            absence =
+                    Optional.ofNullable(e.getCause())
+                            .filter(DoctorCli::isAbsence)
+                            .map(GrpcProbe::describe);
+        }
+        Optional<Phrase> grpcProblem = GrpcProbe.problem(url.getHost(), grpcPort);
+        if (grpcProblem.isPresent() && !grpcProblem.equals(absence)) {
+            all.add(
+                    json(
+                            FindingKind.GRPC_UNREACHABLE.at(
+                                    url.getHost() + ":" + grpcPort, grpcProblem.get())));
+        }
+        return new Report(isRunning, all);
+    }
+
+    /** Such a failure at both ports has one cause: no node is there. */
+    private static boolean isAbsence(Throwable failure) {
+        return failure instanceof ConnectException || failure instanceof UnknownHostException;
+    }
+
+    private static Finding unreachable(String place, IOException failure) {
+        IOException cause = failure.getCause() instanceof IOException inner ? inner : null;
+        if (cause == null || !NodeClient.isBroken(cause)) {
+            return FindingKind.HTTP_UNREACHABLE.at(
+                    place, GrpcProbe.describe(cause == null ? failure : cause));
+        }
+        // For TLS the client knows what is wrong; its other hints are for other commands.
+        return FindingKind.HTTP_BROKEN.at(
+                place, GrpcProbe.describe(cause instanceof SSLException ? failure : cause));
+    }
+
+    private Report ofFolder(Path folder) throws IOException, InterruptedException {
+        try {
+            return new Report(true, ask(new TargetNode(folder).client()));
+        } catch (IOException e) {
+            Optional<Finding> unusable = DataFolder.check(folder);
+            if (unusable.filter(one -> one.kind() == FindingKind.NODE_SILENT).isPresent()) {
+                return new Report(false, List.of(json(unusable.get())));
+            }
+            if (!format.json()) {
+                format.out().println(text(DOWN.with(folder)));
+            }
+            return new Report(
+                    false,
+                    Stream.concat(unusable.stream(), start.findings().stream())
+                            .map(DoctorCli::json)
+                            .toList());
+        }
+    }
+
+    private static List<JsonObject> ask(NodeClient node) throws IOException, InterruptedException {
+        return ask(() -> health(node), node.base(), FINDINGS_DELAY);
+    }
+
+    /**
+     * Returns the findings in a node's health. They take some seconds to appear, so this waits
+     * while none explains {@code DEGRADED}, and then adds its cause.
+     */
+    static List<JsonObject> ask(HealthSource source, String place, Duration patience)
+            throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + patience.toNanos();
+        JsonObject health = source.read();
+        while (unexplained(health, place).isPresent() && System.nanoTime() - deadline < 0) {
+            Thread.sleep(POLL);
+            health = source.read();
+        }
+        return Stream.concat(
+                        unexplained(health, place).map(DoctorCli::json).stream(),
+                        StatusCli.findings(health).stream())
+                .toList();
+    }
+
+    private static JsonObject health(NodeClient node) throws IOException {
+        NodeClient.Response response = node.find("/actuator/health", Map.of());
+        if (!response.isSuccess() || !response.body().startsWith("{\"status\"")) {
+            throw new IOException(
+                    "HTTP " + response.status() + " from " + node.base() + "/actuator/health");
+        }
+        return Json.parse(response.body());
+    }
+
+    private static Optional<Finding> unexplained(JsonObject health, String place) {
+        return unexplainedCause(health, "durable")
+                .map(cause -> FindingKind.NODE_DEGRADED.at(place, cause))
+                .or(
+                        () ->
+                                unexplainedCause(health, "readiness")
+                                        .map(cause -> FindingKind.NODE_NOT_READY.at(place, cause)));
+    }
+
+    private static Optional<String> unexplainedCause(JsonObject health, String component) {
+        List<JsonObject> findings = StatusCli.findings(health);
+        return health.object("components")
+                .flatMap(parts -> parts.object(component))
+                .flatMap(part -> part.object("details"))
+                .flatMap(details -> details.text("cause"))
+                .filter(cause -> findings.stream().noneMatch(one -> explains(one, cause)));
+    }
+
+    private static boolean explains(JsonObject finding, String cause) {
+        return REFUSING.contains(finding.text("name", ""))
+                || finding.text("cause").filter(cause::contains).isPresent();
+    }
+
+    private static JsonObject json(Finding finding) {
+        return Json.parse(
+                new String(JsonWriter.object(json -> FindingJson.write(json, finding)), UTF_8));
+    }
+
+    private void print(JsonObject finding) {
+        // Nodes of earlier releases write English only.
+        JsonObject words = finding.object("zh").filter(_ -> isChinese()).orElse(finding);
+        String urgency = finding.flag("urgent", false) ? text(URGENT) : "";
+        printLine(finding.text("name", "") + " (" + finding.text("place", "") + ")" + urgency);
+        finding.text("since").ifPresent(time -> printLine(text(SINCE) + time));
+        printLine(text(CAUSE) + words.text("cause", ""));
+        printLine(text(REMEDY) + words.text("remedy", ""));
+    }
+
+    private void printLine(String line) {
+        format.out().println(LogText.escape(line));
+    }
+
+    private String text(Phrase phrase) {
+        return isChinese() ? phrase.chinese() : phrase.english();
+    }
+
+    /** Reads the variables, because Java ignores a locale that is not installed. */
+    private boolean isChinese() {
+        return language.or(() -> TargetNode.variable("LC_ALL"))
+                .or(() -> TargetNode.variable("LC_MESSAGES"))
+                .or(() -> TargetNode.variable("LANG"))
+                .filter(name -> name.startsWith("zh"))
+                .isPresent();
+    }
+}

@@ -1,0 +1,107 @@
+package dev.pharos.server.cli.node;
+
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Command {@code drain}: prepares a node of a cluster for a stop. */
+@Command(
+        name = "drain",
+        description =
+                "Prepare a node for a stop: turn its readiness off, hand the lead over, and"
+                        + " move its"
+                        + " clients to other nodes. Exits with 1 if a stop is not safe yet.",
+        footer = {"", "Examples:", "  pharos drain && sh bin/shutdown.sh", "  pharos drain --undo"})
+public final class DrainCli implements Callable<Integer> {
+    private static final String PATH = "/v3/admin/core/cluster/drain";
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration POLL = Duration.ofMillis(250);
+    private static final Duration MAJORITY_POLL = Duration.ofSeconds(1);
+    private static final String HOLDS_MAJORITY = "holdsMajority";
+
+    @Mixin private TargetNode target = new TargetNode();
+    @Mixin private OutputFormat format = new OutputFormat();
+
+    @Option(names = "--undo", description = "Make the node ready again, as a restart does too.")
+    private boolean undo;
+
+    @Option(
+            names = "--await-majority",
+            description =
+                    "If another member is down and the majority needs this node, wait until"
+                            + " that member is back. There is no timeout. Use this in scripts"
+                            + " that stop the node in any case.")
+    private boolean awaitsMajority;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        NodeClient node = target.node();
+        if (undo) {
+            node.object(node.delete(PATH, Map.of()));
+            format.out().println(format.json() ? "{\"drained\":false}" : "no longer drained");
+            return 0;
+        }
+        if (awaitsMajority) {
+            awaitMajority(node);
+            return 0;
+        }
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        JsonObject state = ClusterCli.post(node, PATH, Map.of());
+        while (!state.flag("drained", false) && System.nanoTime() - deadline < 0) {
+            Thread.sleep(POLL);
+            state = ClusterCli.post(node, PATH, Map.of());
+        }
+        format.out().println(format.json() ? state.json() : describe(state));
+        boolean isSafe = state.flag("drained", false) && state.text("warning", "").isEmpty();
+        return isSafe ? 0 : CliMain.NEGATIVE;
+    }
+
+    private void awaitMajority(NodeClient node) throws IOException, InterruptedException {
+        JsonObject state = ClusterCli.post(node, PATH, Map.of());
+        if (state.flag(HOLDS_MAJORITY, false) && !format.json()) {
+            format.out()
+                    .println("waiting, because a member is down and the majority needs this node");
+            format.out().flush();
+        }
+        while (state.flag(HOLDS_MAJORITY, false)) {
+            Thread.sleep(MAJORITY_POLL);
+            state = ClusterCli.post(node, PATH, Map.of());
+        }
+        format.out()
+                .println(
+                        format.json()
+                                ? state.json()
+                                : "this node does not need to wait for another member");
+    }
+
+    private static String describe(JsonObject state) {
+        long clients = state.number("clients", 0);
+        if (!state.flag("drained", false)) {
+            return "not drained after "
+                    + TIMEOUT.toSeconds()
+                    + " s: the node "
+                    + (state.flag("leads", false) ? "still leads and " : "")
+                    + "has "
+                    + clients
+                    + " gRPC clients; the drain goes on until pharos drain --undo (see pharos"
+                    + " status)";
+        }
+        String warning = state.text("warning", "");
+        return "drained"
+                + (clients == 0
+                        ? ""
+                        : "; "
+                                + clients
+                                + " gRPC clients keep coming back, and may know no other node")
+                + (warning.isEmpty() ? "; the node can be stopped" : "; but " + warning);
+    }
+}

@@ -1,0 +1,167 @@
+package dev.pharos.server.cli.node;
+
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.bootstrap.StartCheck;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.options.StartOptions;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.cluster.seed.SeedList;
+import dev.pharos.server.logging.LogText;
+import dev.pharos.server.settings.GivenSetting;
+import dev.pharos.server.settings.LoadedSettings;
+import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.settings.SettingKey;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.StoreChoice;
+import dev.pharos.server.spi.cluster.SeedNode;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Command {@code settings}: prints the settings that a node would start with. */
+@Command(
+        name = "settings",
+        description = {
+            "Print the settings that a node would start with and the source of each, without"
+                    + " starting one.",
+            "When the node would not start, print the reason and exit with 1."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  pharos settings",
+            "  pharos settings --conf my.properties --set server.port=8850",
+            "  pharos settings --all --json"
+        })
+public final class SettingsCli implements Callable<Integer> {
+    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private StartOptions options = new StartOptions();
+
+    @Option(names = "--all", description = "Also print the defaults of all other keys.")
+    private boolean all;
+
+    @Override
+    public Integer call() {
+        StartCheck.Checked checked;
+        try {
+            checked = options.check();
+            requireStore(checked.loaded());
+        } catch (IOException | SettingException e) {
+            if (format.json()) {
+                format.print(json -> json.flag("starts", false).text("problem", e.getMessage()));
+            }
+            format.err().println("pharos: " + LogText.escape(String.valueOf(e.getMessage())));
+            return CliMain.NEGATIVE;
+        }
+        if (format.json()) {
+            format.print(json -> json(json, checked));
+        } else {
+            print(checked);
+        }
+        return 0;
+    }
+
+    private static void requireStore(LoadedSettings loaded) throws SettingException {
+        if (loaded.database().isPresent()) {
+            StartCheck.database(loaded);
+        } else if (loaded.store() instanceof StoreChoice.Unusable unusable) {
+            throw new SettingException(
+                    unusable.message()
+                            + "; only a node whose data folder has configurations starts with it");
+        }
+    }
+
+    private void print(StartCheck.Checked checked) {
+        LoadedSettings loaded = checked.loaded();
+        List<GivenSetting> counting =
+                loaded.givenSettings().stream().filter(GivenSetting::isEffective).toList();
+        TextTable table = new TextTable("KEY", "VALUE", "SET");
+        counting.forEach(one -> table.row(one.key(), one.value(), one.place()));
+        defaults(loaded)
+                .forEach(key -> table.row(key.name(), key.formattedDefault(), "by default"));
+        if (counting.isEmpty() && !all) {
+            format.out().println("nothing is set: all keys have their defaults (--all shows them)");
+        } else {
+            table.print(format.out());
+        }
+        checked.seedList()
+                .map(list -> "nodes: " + String.join(", ", nodes(list)) + "; from " + list.source())
+                .ifPresent(format.out()::println);
+        loaded.givenSettings().stream()
+                .filter(one -> !one.isEffective())
+                .map(one -> "ignored: " + one.name() + ", " + one.place() + ": " + one.ignored())
+                .map(LogText::escape)
+                .forEach(format.out()::println);
+        loaded.notes().forEach(note -> format.out().println("note: " + note));
+    }
+
+    private static List<String> nodes(SeedList list) {
+        return list.seeds().seeds().stream().map(SeedNode::toString).toList();
+    }
+
+    private void json(JsonWriter json, StartCheck.Checked checked) {
+        LoadedSettings loaded = checked.loaded();
+        List<GivenSetting> givenSettings = loaded.givenSettings();
+        json.flag("starts", true)
+                .array(
+                        "settings",
+                        givenSettings.stream().filter(GivenSetting::isEffective).toList(),
+                        (element, one) ->
+                                element.element(
+                                        members -> {
+                                            members.text("key", one.key());
+                                            members.text("value", one.value());
+                                            place(members, one);
+                                        }))
+                .array(
+                        "defaults",
+                        defaults(loaded),
+                        (element, key) ->
+                                element.element(
+                                        members ->
+                                                members.text("key", key.name())
+                                                        .text("value", key.formattedDefault())))
+                .array(
+                        "ignored",
+                        givenSettings.stream().filter(one -> !one.isEffective()).toList(),
+                        (element, one) ->
+                                element.element(
+                                        members -> {
+                                            members.text("name", one.name());
+                                            members.text("reason", one.ignored());
+                                            place(members, one);
+                                        }))
+                .texts("nodes", checked.seedList().map(SettingsCli::nodes).orElse(List.of()))
+                .texts("notes", loaded.notes());
+    }
+
+    private static void place(JsonWriter json, GivenSetting givenSetting) {
+        String source =
+                switch (givenSetting.source().kind()) {
+                    case FILE -> "file";
+                    case ENVIRONMENT -> "environment";
+                    case SYSTEM_PROPERTIES -> "jvm";
+                    case COMMAND_LINE -> "command line";
+                    case SCRIPT -> "script";
+                };
+        json.text("source", source).text("place", givenSetting.place());
+        givenSetting.source().file().ifPresent(file -> json.text("file", file));
+        givenSetting.line().ifPresent(line -> json.number("line", line));
+    }
+
+    /** Returns the keys that are not set, when {@code --all} asks for them. */
+    private List<SettingKey<?>> defaults(LoadedSettings loaded) {
+        List<String> set =
+                loaded.givenSettings().stream()
+                        .filter(GivenSetting::isEffective)
+                        .map(GivenSetting::key)
+                        .toList();
+        return all
+                ? SettingKeys.all().stream().filter(key -> !set.contains(key.name())).toList()
+                : List.of();
+    }
+}

@@ -1,0 +1,133 @@
+package dev.pharos.server.cli.options;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.logging.LogText;
+import dev.pharos.server.tls.ClientTls;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Options that select the node for a command. Commands never fall back to another node. */
+public final class TargetNode {
+    @Option(
+            names = "--server",
+            paramLabel = "HOST:PORT",
+            description =
+                    "The node to connect to; by default the one that runs on the data folder.")
+    private String server = "";
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "The data folder of the node; by default the one in this folder.")
+    private Path data = Path.of("");
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin private TlsOptions tls = new TlsOptions();
+
+    /** Selects the node of this folder, until the options are parsed. */
+    public TargetNode() {}
+
+    /** Selects the node of a data folder. */
+    public TargetNode(Path data) {
+        this.data = data;
+    }
+
+    /** Selects a node by its address. */
+    public TargetNode(String server, TlsOptions tls) {
+        this.server = server;
+        this.tls = tls;
+    }
+
+    /**
+     * Returns a client for the selected node. It is logged in: as the owner of the data folder, or
+     * with PHAROS_USER and PHAROS_PASSWORD.
+     *
+     * @throws NodeClient.UnreachableException when no node runs there
+     */
+    public NodeClient node() throws IOException {
+        Optional<String> user = variable("PHAROS_USER");
+        Optional<String> password = variable("PHAROS_PASSWORD");
+        NodeClient client = client().withStaleWarning(this::warn);
+        return user.isPresent() && password.isPresent()
+                ? client.loggedIn(user.get(), password.get())
+                : client;
+    }
+
+    private void warn(String text) {
+        CommandLine command = spec.commandLine();
+        if (command != null) {
+            command.getErr().println("pharos: warning: " + LogText.escape(text));
+        }
+    }
+
+    /** Returns a client for the API of operators at the selected node. */
+    public OpsClient ops() throws IOException {
+        String folder = data.toString().isEmpty() ? "" : " --data " + Words.quoted(data.toString());
+        return new OpsClient(node(), isNamed() ? " --server " + Words.quoted(server) : folder);
+    }
+
+    public static Optional<String> variable(String name) {
+        return Optional.ofNullable(System.getenv(name)).filter(value -> !value.isEmpty());
+    }
+
+    /** Returns a client that does not log in with a password. */
+    public NodeClient client() throws IOException {
+        if (isNamed()) {
+            Optional<ClientTls> certificates = tls.read();
+            boolean isEncrypted = certificates.isPresent() && !server.contains("://");
+            return NodeClient.forAddress(isEncrypted ? "https://" + server : server)
+                    .withTls(certificates);
+        }
+        Path folder = data();
+        Optional<String> token = DataFolder.operatorToken(folder);
+        return DataFolder.runningNodeUrl(folder)
+                .map(
+                        base ->
+                                NodeClient.forOwnNode(base, TlsOptions.ofOwnNode(folder))
+                                        .withToken(token))
+                .orElseThrow(
+                        () ->
+                                new NodeClient.UnreachableException(
+                                        "no node runs on "
+                                                + folder.toAbsolutePath().normalize()
+                                                + " (start it, or select another node with --server"
+                                                + " HOST:PORT or --data DIR)"));
+    }
+
+    /** Returns the data folder of the selected node, if that runs on this machine. */
+    public Path data() {
+        return data.toString().isEmpty() ? DataFolderOption.defaultPath() : data;
+    }
+
+    /** Returns whether the node was selected by its address. */
+    public boolean isNamed() throws IOException {
+        if (!server.isEmpty() && !data.toString().isEmpty()) {
+            throw new IOException("--server and --data exclude each other (expected: one of them)");
+        }
+        return !server.isEmpty();
+    }
+
+    /** Returns a JSON array of objects as a node has sent them. */
+    public static byte[] toJsonArray(List<JsonObject> objects) {
+        return objects.stream()
+                .map(JsonObject::json)
+                .collect(Collectors.joining(",", "[", "]"))
+                .getBytes(UTF_8);
+    }
+}

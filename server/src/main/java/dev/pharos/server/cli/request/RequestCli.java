@@ -1,0 +1,439 @@
+package dev.pharos.server.cli.request;
+
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.change.DeliveryWait;
+import dev.pharos.server.cli.change.GrayOptions;
+import dev.pharos.server.cli.change.GrayWarnings;
+import dev.pharos.server.cli.change.RequestText;
+import dev.pharos.server.cli.change.StoredConfigs;
+import dev.pharos.server.cli.change.WaitOptions;
+import dev.pharos.server.cli.client.Edit;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.cli.output.Words;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Command {@code request}: proposes, reviews and publishes changes of configurations. */
+@Command(
+        name = "request",
+        description = "Propose, review, publish and roll back changes.",
+        synopsisSubcommandLabel = "COMMAND",
+        footer = {
+            "",
+            "Examples:",
+            "  pharos request create app.yaml db.yaml --namespace prod --note 'New pool'",
+            "  pharos request list",
+            "  pharos request show 7",
+            "  pharos request approve 7            as a second user",
+            "  pharos request publish 7 --wait",
+            "  pharos request rollback 7",
+            "",
+            "PHAROS_USER and PHAROS_PASSWORD say who you are."
+        })
+public final class RequestCli {
+    private static final String ID = "The number of the request.";
+    private static final String REVISION = "Only if it still has this revision, as show prints it.";
+    private static final int NOTE_COLUMNS = 60;
+
+    @Command(
+            description = "List the requests that wait, newest first.",
+            footer = {
+                "",
+                "Examples:",
+                "  pharos request list",
+                "  pharos request list --all --namespace prod"
+            })
+    int list(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Option(
+                            names = "--namespace",
+                            paramLabel = "ID",
+                            description = "Only of this namespace.")
+                    Optional<String> namespace,
+            @Option(names = "--all", description = "Also published, rejected and withdrawn ones.")
+                    boolean showsAll)
+            throws IOException {
+        OpsClient ops = target.ops();
+        Map<String, String> search = new TreeMap<>(Map.of("pending", String.valueOf(!showsAll)));
+        namespace.ifPresent(id -> search.put("namespaceId", Namespace.of(id).id()));
+        List<JsonObject> found = ops.pages("/request/list", search, Integer.MAX_VALUE);
+        format.result(json -> json.objects("requests", found, JsonWriter::members));
+        if (found.isEmpty()) {
+            format.line(
+                    showsAll
+                            ? "there are no requests"
+                            : "no request waits (--all lists the others)");
+            return 0;
+        }
+        TextTable table =
+                new TextTable("ID", "NAMESPACE", "STATUS", "BY", "CHANGED", "CONFIGS", "NOTE");
+        for (JsonObject one : found) {
+            String note = one.text("note", "").lines().findFirst().orElse("");
+            table.row(
+                    one.text("id", ""),
+                    one.text("namespaceId", ""),
+                    new RequestText(ops, one).status()
+                            + (one.has("gray") ? ", gray" : "")
+                            + (one.flag("outdated", false) ? ", outdated" : ""),
+                    one.text("author", ""),
+                    Words.time(one.number("modifyTime", 0)),
+                    one.text("changeCount", ""),
+                    note.replaceFirst("^(.{" + NOTE_COLUMNS + "}).+", "$1..."));
+        }
+        format.table(table);
+        return 0;
+    }
+
+    @Command(
+            description = "Show a request: its diffs, its discussion, and what can be done next.",
+            footer = {"", "Examples:", "  pharos request show 7"})
+    int show(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Parameters(paramLabel = "ID", description = ID) long id)
+            throws IOException {
+        OpsClient ops = target.ops();
+        Optional<JsonObject> found = ops.findRequest(id);
+        if (found.isEmpty()) {
+            format.note(
+                    "pharos: there is no request "
+                            + id
+                            + " (see "
+                            + ops.command("request list --all")
+                            + ")");
+            return CliMain.NEGATIVE;
+        }
+        new RequestText(ops, found.get()).detail().forEach(format::line);
+        format.result(json -> json.members(found.get()));
+        return 0;
+    }
+
+    @Command(
+            description = "Propose new, changed and removed configurations of one namespace.",
+            footer = {
+                "",
+                "Examples:",
+                "  pharos request create app.yaml db.yaml --namespace prod --note 'New pool'",
+                "  pharos request create shop/limits=new.json --remove shop/old --note Limits",
+                "",
+                "For a whole folder: pharos config sync DIR --request NOTE"
+            })
+    int create(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Mixin RequestFiles options,
+            @Option(
+                            names = "--namespace",
+                            defaultValue = "",
+                            paramLabel = "ID",
+                            description = "Its namespace (public).")
+                    String namespaceId,
+            @Option(
+                            names = "--note",
+                            required = true,
+                            paramLabel = "TEXT",
+                            description = "The reason, for the reviewer.")
+                    String note,
+            @Parameters(paramLabel = "FILE", arity = "0..*", description = RequestFiles.HELP)
+                    @Nullable List<String> files)
+            throws IOException {
+        OpsClient ops = target.ops();
+        Namespace namespace = Namespace.of(namespaceId);
+        List<Edit> edits =
+                options.edits(ops, namespace, files == null ? List.of() : files, List.of());
+        if (edits.isEmpty()) {
+            throw new IOException("nothing to propose (expected: a FILE, or --remove DATA_ID)");
+        }
+        new StoredConfigs(ops).requireKnown(namespace);
+        JsonObject made = ops.propose(namespace, note, edits, options.forced());
+        long same = edits.size() - made.number("changeCount", 0);
+        if (same > 0) {
+            format.note("left out, since nothing would change: " + Words.count(same, "file"));
+        }
+        return reportSaved(ops, "created", made, format);
+    }
+
+    @Command(
+            description = "Add or replace changes of your request; it then needs a new approval.",
+            footer = {
+                "",
+                "Examples:",
+                "  pharos request revise 7 app.yaml",
+                "  pharos request revise 7 --drop db.yaml --note 'Only the pool'"
+            })
+    int revise(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Mixin RequestFiles options,
+            @Option(names = "--note", paramLabel = "TEXT", description = "A new note.")
+                    Optional<String> note,
+            @Option(
+                            names = "--drop",
+                            paramLabel = "[GROUP/]DATA_ID",
+                            description = "Take this configuration out of the request.")
+                    @Nullable List<String> dropped,
+            @Parameters(index = "0", paramLabel = "ID", description = ID) long id,
+            @Parameters(
+                            index = "1..*",
+                            paramLabel = "FILE",
+                            arity = "0..*",
+                            description = RequestFiles.HELP)
+                    @Nullable List<String> files)
+            throws IOException {
+        OpsClient ops = target.ops();
+        JsonObject request = ops.request(id);
+        Namespace namespace = Namespace.of(request.text("namespaceId", ""));
+        List<ConfigKey> known =
+                request.objects("changes").stream()
+                        .map(
+                                one ->
+                                        new ConfigKey(
+                                                namespace,
+                                                one.text("groupName", ""),
+                                                one.text("dataId", "")))
+                        .toList();
+        List<Edit> edits = options.edits(ops, namespace, files == null ? List.of() : files, known);
+        for (String name : dropped == null ? List.<String>of() : dropped) {
+            ConfigKey key = options.key(namespace, name, known);
+            if (!known.contains(key)) {
+                throw new IOException("--drop: request " + id + " does not change " + key);
+            }
+            edits.add(Edit.keep(key));
+        }
+        if (edits.isEmpty() && note.isEmpty()) {
+            throw new IOException(
+                    "nothing to revise (expected: a FILE, --remove, --drop or --note)");
+        }
+        return reportSaved(ops, "revised", ops.revise(id, note, edits, options.forced()), format);
+    }
+
+    @Command(
+            description = "Comment on a request.",
+            footer = {
+                "",
+                "Examples:",
+                "  pharos request comment 7 'Why so many?' --on shop/app.yaml:12"
+            })
+    int comment(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Option(
+                            names = "--on",
+                            defaultValue = "",
+                            paramLabel = "GROUP/DATA_ID[:LINE]",
+                            description = "What the comment refers to.")
+                    String place,
+            @Parameters(index = "0", paramLabel = "ID", description = ID) long id,
+            @Parameters(index = "1", paramLabel = "TEXT", description = "The comment.") String text)
+            throws IOException {
+        JsonObject request =
+                target.ops().step("POST", "comment", id, Map.of("text", text, "place", place));
+        format.line("commented on request " + id);
+        format.result(json -> json.members(request));
+        return 0;
+    }
+
+    @Command(
+            description = "Approve the request of another user. That does not publish it.",
+            footer = {
+                "",
+                "Examples:",
+                "  pharos request approve 7",
+                "  pharos request approve 7 'Checked on test' --revision 2"
+            })
+    int approve(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Option(
+                            names = "--revision",
+                            paramLabel = "N",
+                            description =
+                                    "The revision that you have seen, as show prints it; needed"
+                                            + " once the request has been revised.")
+                    Optional<Integer> revision,
+            @Parameters(index = "0", paramLabel = "ID", description = ID) long id,
+            @Parameters(
+                            index = "1",
+                            arity = "0..1",
+                            defaultValue = "",
+                            paramLabel = "TEXT",
+                            description = "A remark.")
+                    String text)
+            throws IOException {
+        OpsClient ops = target.ops();
+        if (revision.isEmpty() && ops.request(id).integer("revision", 1) != 1) {
+            throw new IOException(
+                    "not approved: request "
+                            + id
+                            + " has been revised; read it with "
+                            + ops.command("request show " + id)
+                            + ", and give the --revision that it prints");
+        }
+        return report(
+                ops,
+                "approved",
+                ops.step(
+                        "POST",
+                        "approve",
+                        id,
+                        Map.of("revision", String.valueOf(revision.orElse(1)), "text", text)),
+                format);
+    }
+
+    @Command(
+            description = "Reject a request, until its author revises it.",
+            footer = {"", "Examples:", "  pharos request reject 7 'The pool is too large'"})
+    int reject(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Parameters(index = "0", paramLabel = "ID", description = ID) long id,
+            @Parameters(
+                            index = "1",
+                            arity = "0..1",
+                            defaultValue = "",
+                            paramLabel = "REASON",
+                            description = "What its author should change.")
+                    String reason)
+            throws IOException {
+        OpsClient ops = target.ops();
+        return report(
+                ops, "rejected", ops.step("POST", "reject", id, Map.of("text", reason)), format);
+    }
+
+    @Command(
+            description = "Close your request without publishing it.",
+            footer = {"", "Examples:", "  pharos request withdraw 7"})
+    int withdraw(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Parameters(paramLabel = "ID", description = ID) long id)
+            throws IOException {
+        OpsClient ops = target.ops();
+        return report(ops, "withdrew", ops.step("POST", "withdraw", id, Map.of()), format);
+    }
+
+    @Command(
+            description = "Publish all changes of a request, or none if one is outdated.",
+            footer = {"", "Examples:", "  pharos request publish 7 --wait"})
+    int publish(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Mixin WaitOptions waiting,
+            @Option(names = "--revision", paramLabel = "N", description = REVISION)
+                    Optional<Integer> revision,
+            @Parameters(paramLabel = "ID", description = ID) long id)
+            throws IOException {
+        OpsClient ops = target.ops();
+        JsonObject request = ops.step("POST", "publish", id, seen(revision));
+        new RequestText(ops, request).outcome("published").forEach(format::line);
+        new GrayWarnings(ops).ofRequest(request).forEach(format::note);
+        return waiting.finish(
+                DeliveryWait.ofRequest(ops, request), format, json -> json.members(request));
+    }
+
+    @Command(
+            description = {
+                "Undo a published request as a whole.",
+                "In a protected namespace this only makes a request that needs an approval; the"
+                        + " exit code is then 1."
+            },
+            footer = {"", "Examples:", "  pharos request rollback 7 --wait"})
+    int rollback(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Mixin WaitOptions waiting,
+            @Parameters(paramLabel = "ID", description = ID) long id)
+            throws IOException {
+        OpsClient ops = target.ops();
+        JsonObject undoing = ops.step("POST", "rollback", id, Map.of());
+        if (!RequestText.isPublished(undoing)) {
+            format.note(
+                    "pharos: request "
+                            + id
+                            + " is NOT rolled back yet: "
+                            + undoing.text("namespaceId", "")
+                            + " is protected, so request "
+                            + undoing.text("id", "")
+                            + " has to be approved and published");
+            report(ops, "created", undoing, format);
+            return CliMain.NEGATIVE;
+        }
+        new RequestText(ops, undoing)
+                .outcome("rolled back request " + id + " with")
+                .forEach(format::line);
+        new GrayWarnings(ops).ofRequest(undoing).forEach(format::note);
+        return waiting.finish(
+                DeliveryWait.ofRequest(ops, undoing), format, json -> json.members(undoing));
+    }
+
+    @Command(
+            description = "Give the contents of a request to some clients first.",
+            footer = {
+                "",
+                "Examples:",
+                "  pharos request gray 7 --address 10.0.0.5,10.0.0.6 --wait",
+                "  pharos request gray 7 --percent 25",
+                "  pharos request publish 7            for all; ends the gray release",
+                "  pharos request gray 7 --stop"
+            })
+    int gray(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Mixin GrayOptions gray,
+            @Mixin WaitOptions waiting,
+            @Option(names = "--revision", paramLabel = "N", description = REVISION)
+                    Optional<Integer> revision,
+            @Parameters(paramLabel = "ID", description = ID) long id)
+            throws IOException {
+        Map<String, String> form = gray.rule();
+        if (form.isEmpty() && !gray.stops()) {
+            throw new IOException(
+                    "for which clients? (expected: --percent N, --address IP or --stop)");
+        }
+        form.putAll(seen(revision));
+        OpsClient ops = target.ops();
+        JsonObject request = ops.step(gray.stops() ? "DELETE" : "PUT", "gray", id, form);
+        new RequestText(ops, request)
+                .outcome(
+                        gray.stops()
+                                ? "stopped the gray release of"
+                                : "released to " + gray.clients() + " the contents of")
+                .forEach(format::line);
+        return waiting.finish(
+                DeliveryWait.ofRequest(ops, request), format, json -> json.members(request));
+    }
+
+    private static Map<String, String> seen(Optional<Integer> revision) {
+        return revision.map(number -> Map.of("revision", String.valueOf(number))).orElse(Map.of());
+    }
+
+    private static int reportSaved(
+            OpsClient ops, String done, JsonObject summary, OutputFormat format)
+            throws IOException {
+        JsonObject request = format.json() ? summary : ops.request(summary.number("id", 0));
+        new RequestText(ops, request).titles().forEach(format::line);
+        return report(ops, done, request, format);
+    }
+
+    private static int report(OpsClient ops, String done, JsonObject request, OutputFormat format) {
+        new RequestText(ops, request).outcome(done).forEach(format::line);
+        format.result(json -> json.members(request));
+        return 0;
+    }
+}

@@ -1,0 +1,193 @@
+package dev.pharos.server.cli.service;
+
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.Words;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Base of the commands that change one instance of a service. */
+abstract sealed class InstanceCli implements Callable<Integer> {
+    private static final Pattern ADDRESS = Pattern.compile("\\[?(.+?)]?:([0-9]{1,5})");
+    private static final String INSTANCE = "/v3/admin/ns/instance";
+
+    @Mixin private TargetNode target = new TargetNode();
+    @Mixin private OutputFormat format = new OutputFormat();
+
+    @Parameters(index = "0", paramLabel = "SERVICE")
+    private String service = "";
+
+    @Parameters(index = "1", paramLabel = "IP:PORT")
+    private String address = "";
+
+    @Option(names = "--group", defaultValue = "DEFAULT_GROUP", paramLabel = "NAME")
+    private String group = "";
+
+    @Option(names = "--namespace", defaultValue = "public", paramLabel = "ID")
+    private String namespace = "";
+
+    @Option(
+            names = "--cluster",
+            defaultValue = "DEFAULT",
+            paramLabel = "NAME",
+            description = "The column CLUSTER of service show.")
+    private String cluster = "";
+
+    /** Result of a command, as a word for JSON and as a sentence. */
+    record Result(String outcome, String message, int exitCode) {}
+
+    /** Changes an instance, which {@code place} names as parameters of a request. */
+    abstract Result change(OpsClient ops, Map<String, String> place, JsonObject instance)
+            throws IOException;
+
+    @Override
+    public Integer call() throws IOException {
+        Matcher parts = ADDRESS.matcher(address);
+        if (!parts.matches()) {
+            throw new IOException(address + " (expected: IP:PORT)");
+        }
+        Map<String, String> place =
+                new TreeMap<>(
+                        Map.of(
+                                "serviceName",
+                                service,
+                                "groupName",
+                                group,
+                                "namespaceId",
+                                namespace,
+                                "clusterName",
+                                cluster));
+        OpsClient ops = target.ops();
+        Map<String, String> search = new TreeMap<>(place);
+        search.put("address", address);
+        NodeClient.Response response = ops.node().find("/v3/console/ops/instance/list", search);
+        List<JsonObject> found =
+                response.isMissingService()
+                        ? List.of()
+                        : ops.node()
+                                .object(response)
+                                .object("data")
+                                .orElseThrow()
+                                .objects("pageItems");
+        if (found.isEmpty()) {
+            format.note(
+                    "pharos: "
+                            + service
+                            + " has no instance "
+                            + address
+                            + " in the cluster "
+                            + cluster
+                            + " (see "
+                            + ops.command("service find " + address)
+                            + ")");
+            return CliMain.NEGATIVE;
+        }
+        place.put("ip", parts.group(1));
+        place.put("port", parts.group(2));
+        Result result = change(ops, place, found.getFirst());
+        format.line(result.message());
+        format.result(json -> json.text("instance", result.outcome()));
+        return result.exitCode();
+    }
+
+    /** Returns another command for the same instance. */
+    String command(OpsClient ops, String verb) {
+        return ops.command(
+                String.join(
+                        " ",
+                        "service",
+                        verb,
+                        Words.quoted(service),
+                        address,
+                        "--group",
+                        Words.quoted(group),
+                        "--namespace",
+                        Words.quoted(namespace),
+                        "--cluster",
+                        Words.quoted(cluster)));
+    }
+
+    String name() {
+        return address + " of " + service;
+    }
+
+    static void setEnabled(OpsClient ops, Map<String, String> place, boolean isEnabled)
+            throws IOException {
+        place.put("enabled", String.valueOf(isEnabled));
+        var _ = ops.node().object(ops.node().put(INSTANCE + "/partial", place));
+    }
+
+    /** Command {@code service disable}. */
+    @Command(
+            name = "disable",
+            description = "Stop calls to an instance, also if it registers again.",
+            footer = {"", "Examples:", "  pharos service disable orders 10.0.0.7:8080"})
+    static final class Disable extends InstanceCli {
+        @Override
+        Result change(OpsClient ops, Map<String, String> place, JsonObject instance)
+                throws IOException {
+            setEnabled(ops, place, false);
+            return new Result(
+                    "disabled",
+                    "disabled " + name() + "; to undo this: " + command(ops, "enable"),
+                    0);
+        }
+    }
+
+    /** Command {@code service enable}. */
+    @Command(
+            name = "enable",
+            description = "Let clients call a disabled instance again.",
+            footer = {"", "Examples:", "  pharos service enable orders 10.0.0.7:8080"})
+    static final class Enable extends InstanceCli {
+        @Override
+        Result change(OpsClient ops, Map<String, String> place, JsonObject instance)
+                throws IOException {
+            setEnabled(ops, place, true);
+            return new Result("enabled", "enabled " + name(), 0);
+        }
+    }
+
+    /** Command {@code service deregister}. */
+    @Command(
+            name = "deregister",
+            description = "Remove an instance, unless a gRPC client owns it.",
+            footer = {"", "Examples:", "  pharos service deregister orders 10.0.0.7:8080"})
+    static final class Deregister extends InstanceCli {
+        @Override
+        Result change(OpsClient ops, Map<String, String> place, JsonObject instance)
+                throws IOException {
+            boolean isEphemeral = instance.flag("ephemeral", true);
+            // Nodes of release 0.3 do not send ownedByConnection.
+            if (instance.flag("ownedByConnection", isEphemeral && !instance.has("lastHeartbeat"))) {
+                return new Result(
+                        "stays",
+                        name()
+                                + " stays registered, because a gRPC client owns it. To stop calls"
+                                + " to it: "
+                                + command(ops, "disable"),
+                        CliMain.NEGATIVE);
+            }
+            place.put("ephemeral", String.valueOf(isEphemeral));
+            var _ = ops.node().object(ops.node().delete(INSTANCE, place));
+            String remark =
+                    isEphemeral
+                            ? "; if its client still runs, the next heartbeat registers it again"
+                            : "";
+            return new Result("deregistered", "deregistered " + name() + remark, 0);
+        }
+    }
+}

@@ -1,0 +1,377 @@
+package dev.pharos.server.cli.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.CliMain;
+import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.TextTable;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Command {@code service}: lists services, and shows their instances and what became of them. */
+@Command(
+        name = "service",
+        description = "List services, show their instances and history, and disable instances.",
+        subcommands = {
+            InstanceCli.Disable.class,
+            InstanceCli.Enable.class,
+            InstanceCli.Deregister.class
+        },
+        synopsisSubcommandLabel = "COMMAND",
+        footer = {
+            "",
+            "Examples:",
+            "  pharos service list --namespace dev",
+            "  pharos service show orders --group shop --json",
+            "  pharos service history orders --group shop",
+            "  pharos service find 10.0.0.7",
+            "  pharos service disable orders 10.0.0.7:8080"
+        })
+public final class ServiceCli {
+    @Command(
+            description = "List the services of a namespace.",
+            footer = {
+                "",
+                "Examples:",
+                "  pharos service list",
+                "  pharos service list --namespace dev --json"
+            })
+    int list(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Option(names = "--namespace", defaultValue = "public", paramLabel = "ID")
+                    String namespace)
+            throws IOException {
+        List<JsonObject> services = all(target.node(), namespace);
+        if (format.json()) {
+            format.print(json -> json.raw("services", TargetNode.toJsonArray(services)));
+        } else {
+            TextTable table = new TextTable("GROUP", "SERVICE", "INSTANCES", "HEALTHY");
+            for (JsonObject service : services) {
+                table.row(
+                        group(service),
+                        name(service),
+                        service.text("ipCount", "0"),
+                        String.valueOf(healthy(service)));
+            }
+            table.print(format.out());
+        }
+        return 0;
+    }
+
+    @Command(
+            description = "Show a service with its instances.",
+            footer = {"", "Examples:", "  pharos service show orders --group shop"})
+    int show(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Parameters(paramLabel = "SERVICE") String service,
+            @Option(names = "--group", defaultValue = "DEFAULT_GROUP", paramLabel = "NAME")
+                    String group,
+            @Option(names = "--namespace", defaultValue = "public", paramLabel = "ID")
+                    String namespace)
+            throws IOException {
+        NodeClient node = target.node();
+        Map<String, String> parameters =
+                Map.of("serviceName", service, "groupName", group, "namespaceId", namespace);
+        NodeClient.Response profile = node.find("/v1/ns/service", parameters);
+        if (!profile.isSuccess()) {
+            format.err().println("pharos: " + profile.body().strip());
+            return isMissing(node, parameters) ? CliMain.NEGATIVE : CliMain.FAILED;
+        }
+        List<JsonObject> hosts = new ArrayList<>();
+        for (JsonObject cluster : Json.parse(profile.body()).objects("clusters")) {
+            Map<String, String> where = new HashMap<>(parameters);
+            where.put("clusterName", cluster.text("name", ""));
+            hosts.addAll(node.pages("/v1/ns/catalog/instances", where, "list"));
+        }
+        if (format.json()) {
+            byte[] body = profile.body().getBytes(UTF_8);
+            format.print(
+                    json ->
+                            json.raw("service", body)
+                                    .raw("instances", TargetNode.toJsonArray(hosts)));
+        } else {
+            instances(hosts).print(format.out());
+            if (hasGrpcOwner(node, parameters, hosts)) {
+                format.note(
+                        "pharos: note: instances of gRPC clients stay after a deregistration over"
+                                + " HTTP; pharos service disable stops calls to them");
+            }
+        }
+        return 0;
+    }
+
+    /** Asks about the first ephemeral instances. Returns false if the caller has not logged in. */
+    private static boolean hasGrpcOwner(
+            NodeClient node, Map<String, String> service, List<JsonObject> hosts)
+            throws IOException {
+        Optional<JsonObject> ephemeral =
+                hosts.stream().filter(host -> host.flag("ephemeral", false)).findFirst();
+        if (ephemeral.isEmpty()) {
+            return false;
+        }
+        Map<String, String> search = new HashMap<>(service);
+        search.put("clusterName", ephemeral.get().text("clusterName", ""));
+        NodeClient.Response response = node.find("/v3/console/ops/instance/list", search);
+        return response.isSuccess()
+                && node.object(response).object("data").orElseThrow().objects("pageItems").stream()
+                        .anyMatch(one -> one.flag("ownedByConnection", false));
+    }
+
+    @Command(
+            description =
+                    "Show what has happened to the instances of a service, and why; newest first.",
+            footer = {
+                "",
+                "Examples:",
+                "  pharos service history orders --group shop",
+                "  pharos service history orders --address 10.0.0.7:8080 --json"
+            })
+    int history(@Mixin TargetNode target, @Mixin OutputFormat format, @Mixin EventQuery query)
+            throws IOException {
+        JsonObject history = data(target, "/v3/admin/ns/service/history", query.parameters());
+        List<JsonObject> events = history.objects("pageItems");
+        List<String> silent = history.texts("silentNodes");
+        if (format.json()) {
+            format.print(
+                    json ->
+                            json.raw("events", TargetNode.toJsonArray(events))
+                                    .texts("silentNodes", silent));
+            return 0;
+        }
+        TextTable table = new TextTable("TIME", "INSTANCE", "EVENT", "NODE", "REASON");
+        for (JsonObject event : events) {
+            table.row(
+                    time(event),
+                    address(event),
+                    event.text("event", "").toLowerCase(Locale.ROOT),
+                    event.text("node", ""),
+                    reason(event));
+        }
+        table.print(format.out());
+        long older = history.number("totalCount", 0) - events.size();
+        if (older > 0) {
+            format.err()
+                    .println("pharos: " + older + " older events are left out; --last shows more");
+        } else if (events.isEmpty()) {
+            format.err()
+                    .println(
+                            "pharos: no such event is known; check the name, --group and"
+                                    + " --namespace. Nodes keep only the latest events, and only"
+                                    + " while they run");
+        }
+        warnOfSilent(format, silent);
+        return 0;
+    }
+
+    /** Events that {@code history} asks for. */
+    static final class EventQuery {
+        @Parameters(paramLabel = "SERVICE")
+        private String service = "";
+
+        @Option(names = "--group", defaultValue = "DEFAULT_GROUP", paramLabel = "NAME")
+        private String group = "";
+
+        @Option(names = "--namespace", defaultValue = "public", paramLabel = "ID")
+        private String namespace = "";
+
+        @Option(
+                names = "--address",
+                paramLabel = "IP[:PORT]",
+                description = "Only the instances at this address.")
+        private String address = "";
+
+        @Option(
+                names = "--last",
+                defaultValue = "50",
+                paramLabel = "N",
+                description = "Number of events; 50 by default.")
+        private int last;
+
+        Map<String, String> parameters() {
+            return Map.of(
+                    "serviceName",
+                    service,
+                    "groupName",
+                    group,
+                    "namespaceId",
+                    namespace,
+                    "address",
+                    address,
+                    "pageSize",
+                    String.valueOf(last));
+        }
+    }
+
+    @Command(
+            description =
+                    "Find the instances at an address in all namespaces, and why others are gone.",
+            footer = {
+                "",
+                "Examples:",
+                "  pharos service find 10.0.0.7",
+                "  pharos service find 10.0.0.7:8080 --json"
+            })
+    int find(
+            @Mixin TargetNode target,
+            @Mixin OutputFormat format,
+            @Parameters(paramLabel = "IP[:PORT]") String address)
+            throws IOException {
+        Map<String, String> search =
+                Map.of("address", address, "pageSize", String.valueOf(Integer.MAX_VALUE));
+        JsonObject answer = data(target, "/v3/admin/ns/instance/search", search);
+        List<JsonObject> found = answer.objects("pageItems");
+        List<JsonObject> gone = answer.objects("gone");
+        List<String> silent = answer.texts("silentNodes");
+        boolean isTruncated = Boolean.parseBoolean(answer.text("goneTruncated", ""));
+        int status = found.isEmpty() ? CliMain.NEGATIVE : 0;
+        if (format.json()) {
+            format.print(
+                    json ->
+                            json.raw("instances", TargetNode.toJsonArray(found))
+                                    .raw("gone", TargetNode.toJsonArray(gone))
+                                    .flag("goneTruncated", isTruncated)
+                                    .texts("silentNodes", silent));
+            return status;
+        }
+        if (found.isEmpty()) {
+            format.err()
+                    .println(
+                            "pharos: no instance is at "
+                                    + address
+                                    + (gone.isEmpty() ? ", and no event tells of one" : " now"));
+        } else {
+            foundTable(found).print(format.out());
+        }
+        if (!gone.isEmpty()) {
+            if (!found.isEmpty()) {
+                format.out().println();
+            }
+            goneTable(gone).print(format.out());
+        }
+        if (isTruncated) {
+            format.err()
+                    .println("pharos: instances that are gone may be left out; narrow the address");
+        }
+        warnOfSilent(format, silent);
+        return status;
+    }
+
+    private static TextTable foundTable(List<JsonObject> found) {
+        TextTable table =
+                new TextTable("NAMESPACE", "GROUP", "SERVICE", "ADDRESS", "HEALTHY", "ENABLED");
+        for (JsonObject one : found) {
+            table.row(
+                    one.text("namespaceId", ""),
+                    group(one),
+                    one.text("serviceName", ""),
+                    address(one),
+                    one.text("healthy", ""),
+                    one.text("enabled", ""));
+        }
+        return table;
+    }
+
+    private static TextTable goneTable(List<JsonObject> gone) {
+        TextTable table =
+                new TextTable("NAMESPACE", "GROUP", "SERVICE", "ADDRESS", "REMOVED", "REASON");
+        for (JsonObject one : gone) {
+            table.row(
+                    one.text("namespaceId", ""),
+                    group(one),
+                    one.text("serviceName", ""),
+                    address(one),
+                    time(one),
+                    reason(one));
+        }
+        return table;
+    }
+
+    private static JsonObject data(TargetNode target, String path, Map<String, String> parameters)
+            throws IOException {
+        return target.node()
+                .object(path, parameters)
+                .object("data")
+                .orElseThrow(() -> new IOException("the answer has no data"));
+    }
+
+    private static void warnOfSilent(OutputFormat format, List<String> silent) {
+        if (!silent.isEmpty()) {
+            format.err()
+                    .println(
+                            "pharos: events or reasons may be missing, because these nodes"
+                                    + " did not answer: "
+                                    + String.join(", ", silent));
+        }
+    }
+
+    private static String time(JsonObject event) {
+        return Instant.ofEpochMilli(event.number("time", 0))
+                .truncatedTo(ChronoUnit.SECONDS)
+                .toString();
+    }
+
+    private static String reason(JsonObject event) {
+        return event.object("reason").map(reason -> reason.text("message", "")).orElse("");
+    }
+
+    private static String address(JsonObject instance) {
+        return instance.text("ip", "") + ":" + instance.text("port", "");
+    }
+
+    /** Asks the API v2, whose refusals have codes. */
+    private static boolean isMissing(NodeClient node, Map<String, String> service)
+            throws IOException {
+        return node.find("/v2/ns/service", service).isMissingService();
+    }
+
+    private static TextTable instances(List<JsonObject> hosts) {
+        TextTable table =
+                new TextTable(
+                        "ADDRESS", "WEIGHT", "HEALTHY", "ENABLED", "EPHEMERAL", "CLUSTER", "META");
+        for (JsonObject host : hosts) {
+            table.row(
+                    address(host),
+                    host.text("weight", ""),
+                    host.text("healthy", ""),
+                    host.text("enabled", ""),
+                    host.text("ephemeral", ""),
+                    host.text("clusterName", ""),
+                    host.textMap("metadata").toString());
+        }
+        return table;
+    }
+
+    private static List<JsonObject> all(NodeClient node, String namespace) throws IOException {
+        Map<String, String> parameters = Map.of("namespaceId", namespace, "withInstances", "false");
+        return node.pages("/v1/ns/catalog/services", parameters, "serviceList");
+    }
+
+    private static String group(JsonObject service) {
+        return service.text("groupName", "");
+    }
+
+    private static String name(JsonObject service) {
+        return service.text("name", "");
+    }
+
+    private static long healthy(JsonObject service) {
+        return service.number("healthyInstanceCount", 0);
+    }
+}

@@ -1,0 +1,5 @@
+/** The command {@code service} and its subcommands. */
+@NullMarked
+package dev.pharos.server.cli.service;
+
+import org.jspecify.annotations.NullMarked;

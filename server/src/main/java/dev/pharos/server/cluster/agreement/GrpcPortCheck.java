@@ -1,0 +1,122 @@
+package dev.pharos.server.cluster.agreement;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.report.ClusterObservation;
+import dev.pharos.server.cluster.report.NodeDetails;
+import dev.pharos.server.cluster.report.SeedStatus;
+import dev.pharos.server.cluster.transport.Handshake;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.spi.finding.Phrase;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds members whose gRPC port cannot be reached from other members. Members do not use that port
+ * themselves, so the cluster looks healthy while clients of Nacos 2 and 3 fail at that member.
+ *
+ * <p>Thread: {@link #findings} one at a time; it blocks while it connects.
+ */
+final class GrpcPortCheck {
+    private static final int TIMEOUT_MILLIS = 2_000;
+    private static final long OPEN_INTERVAL_MILLIS = 60_000;
+    private static final long CLOSED_INTERVAL_MILLIS = 2_000;
+
+    /** A member that is stopping has closed its port, and still reports for some seconds. */
+    private static final int FAILURES_NEEDED = 4;
+
+    private final NodeRuntime runtime;
+
+    /**
+     * The last result for each member. The key is the random id that a member gets at each start.
+     */
+    private Map<Long, Result> results = Map.of();
+
+    private volatile List<NodeId> unreached = List.of();
+
+    private record Result(int failuresInRow, long nextMillis) {}
+
+    GrpcPortCheck(NodeRuntime runtime) {
+        this.runtime = runtime;
+    }
+
+    /** Returns the members whose gRPC port this node cannot reach. Thread: any. */
+    List<NodeId> unreached() {
+        return unreached;
+    }
+
+    /** Returns a finding for each member, this node included, that some member cannot reach. */
+    List<Finding> findings(ClusterObservation observation) {
+        probe(observation);
+        List<Finding> all = new ArrayList<>();
+        finding(observation, observation.ownAddress(), observation.self()).ifPresent(all::add);
+        for (SeedStatus seed : observation.reportingOthers()) {
+            finding(observation, seed.seed().address(), seed.handshake().orElseThrow())
+                    .ifPresent(all::add);
+        }
+        return all;
+    }
+
+    private Optional<Finding> finding(
+            ClusterObservation observation, NodeAddress address, Handshake member) {
+        List<NodeAddress> failing = new ArrayList<>();
+        if (unreached.contains(member.id())) {
+            failing.add(observation.ownAddress());
+        }
+        for (SeedStatus seed : observation.reportingOthers()) {
+            if (seed.details()
+                    .filter(its -> its.grpcUnreached().contains(member.id()))
+                    .isPresent()) {
+                failing.add(seed.seed().address());
+            }
+        }
+        return failing.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        FindingKind.MEMBER_GRPC_UNREACHABLE.at(
+                                address, member.grpcPort(), Phrase.list(failing)));
+    }
+
+    private void probe(ClusterObservation observation) {
+        Map<Long, Result> next = new HashMap<>();
+        List<NodeId> closed = new ArrayList<>();
+        for (SeedStatus seed : observation.reportingOthers()) {
+            if (seed.details().filter(NodeDetails::isServing).isEmpty()) {
+                continue;
+            }
+            Handshake member = seed.handshake().orElseThrow();
+            Result result = results.getOrDefault(member.boot(), new Result(0, Long.MIN_VALUE));
+            if (runtime.steadyMillis() >= result.nextMillis()) {
+                result =
+                        connects(seed.seed().address().host(), member.grpcPort())
+                                ? new Result(0, runtime.steadyMillis() + OPEN_INTERVAL_MILLIS)
+                                : new Result(
+                                        result.failuresInRow() + 1,
+                                        runtime.steadyMillis() + CLOSED_INTERVAL_MILLIS);
+            }
+            next.put(member.boot(), result);
+            if (result.failuresInRow() >= FAILURES_NEEDED) {
+                closed.add(member.id());
+            }
+        }
+        results = next;
+        unreached = List.copyOf(closed);
+    }
+
+    private static boolean connects(String host, int port) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
+            return true;
+        } catch (IOException | IllegalArgumentException _) { // a peer may name any port
+            return false;
+        }
+    }
+}

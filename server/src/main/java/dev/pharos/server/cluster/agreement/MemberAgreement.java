@@ -1,0 +1,89 @@
+package dev.pharos.server.cluster.agreement;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.server.cluster.membership.ClusterMembership;
+import dev.pharos.server.cluster.membership.MembershipObserver;
+import dev.pharos.server.cluster.report.ClusterObservation;
+import dev.pharos.server.cluster.report.NodeDetails;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.finding.FindingWatch;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.spi.finding.Findings.Finding;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Compares this node with the other members, and reports what differs: their store of
+ * configurations, their shared settings, and whether their gRPC ports can be reached. Thread: any.
+ */
+public final class MemberAgreement implements AutoCloseable {
+    /**
+     * A difference becomes a finding only after it has lasted for this many checks, because the
+     * reports of members take a moment to arrive.
+     */
+    private static final int LASTING_CHECKS = 3;
+
+    private final StoreAgreement store;
+    private final GrpcPortCheck grpcPorts;
+    private final List<FindingWatch> watches;
+    private volatile boolean isServing;
+
+    /** Starts the comparisons. Order: before the membership starts. */
+    public MemberAgreement(
+            NodeRuntime runtime,
+            ClusterMembership membership,
+            StoreAgreement store,
+            List<SharedSetting> settings,
+            Findings findings) {
+        this.store = store;
+        this.grpcPorts = new GrpcPortCheck(runtime);
+        SettingsComparison comparison =
+                new SettingsComparison(runtime, membership.link(), settings);
+        List<Function<ClusterObservation, List<Finding>>> checks =
+                List.of(store::findings, comparison::findings, grpcPorts::findings);
+        // Each check has its own watch, because two of them may wait for the network.
+        this.watches =
+                checks.stream()
+                        .map(
+                                check ->
+                                        FindingWatch.start(
+                                                runtime,
+                                                findings,
+                                                LASTING_CHECKS,
+                                                () ->
+                                                        check.apply(
+                                                                membership
+                                                                        .currentStatus()
+                                                                        .observation())))
+                        .toList();
+        membership.setObserver(new Observer());
+    }
+
+    /** Tells the other members whether this node's ports for clients are open. */
+    public void setServing(boolean isOpen) {
+        isServing = isOpen;
+    }
+
+    @Override
+    public void close() {
+        watches.forEach(FindingWatch::close);
+    }
+
+    private final class Observer implements MembershipObserver {
+        @Override
+        public void observe(ClusterObservation observation) {
+            store.observe(observation);
+        }
+
+        @Override
+        public Optional<NodeDetails> details() {
+            return Optional.of(new NodeDetails(store.report(), isServing, grpcPorts.unreached()));
+        }
+
+        @Override
+        public Optional<Fault> storeMismatch() {
+            return store.mismatch().map(Fault.class::cast);
+        }
+    }
+}

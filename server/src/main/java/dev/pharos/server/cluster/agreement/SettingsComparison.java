@@ -1,0 +1,115 @@
+package dev.pharos.server.cluster.agreement;
+
+import dev.pharos.server.cluster.report.ClusterObservation;
+import dev.pharos.server.cluster.report.SeedStatus;
+import dev.pharos.server.cluster.transport.Handshake;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.spi.finding.Phrase;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the shared settings in which other members differ from this node. Settings change only with
+ * a restart, so this node asks a member once, and again after that member has restarted. Members of
+ * release 0.3.0 are not asked.
+ *
+ * <p>Thread: {@link #findings} one at a time; it blocks while members are asked.
+ */
+final class SettingsComparison {
+    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Phrase VALUE_ON = new Phrase("{value} on {nodes}", "{nodes} 上为 {value}");
+    private static final Phrase ONE_VALUE = new Phrase("one value", "一个值");
+    private static final Phrase OTHER_VALUE = new Phrase("a different value", "不同的值");
+
+    private final PeerLink link;
+    private final List<SharedSetting> own;
+
+    /**
+     * The differing values of each member. The key is the random id that a member gets at each
+     * start.
+     */
+    private final Map<Long, Map<String, String>> differences = new HashMap<>();
+
+    SettingsComparison(NodeRuntime runtime, PeerLink link, List<SharedSetting> own) {
+        this.link = link;
+        this.own = List.copyOf(own);
+        link.handle(
+                PeerLink.Topic.SETTINGS,
+                (_, question) ->
+                        CompletableFuture.supplyAsync(
+                                () -> new SettingsExchange(own).answer(question), runtime.tasks()));
+    }
+
+    List<Finding> findings(ClusterObservation observation) {
+        Map<NodeAddress, Map<String, String>> byNode = new TreeMap<>();
+        Set<Long> runs = new HashSet<>();
+        for (SeedStatus seed : observation.reportingOthers()) {
+            Handshake node = seed.handshake().orElseThrow();
+            if (seed.details().isPresent() && !differences.containsKey(node.boot())) {
+                ask(node);
+            }
+            runs.add(node.boot());
+            Optional.ofNullable(differences.get(node.boot()))
+                    .ifPresent(values -> byNode.put(seed.seed().address(), values));
+        }
+        differences.keySet().retainAll(runs);
+        byNode.put(observation.ownAddress(), Map.of());
+        return own.stream()
+                .filter(
+                        one ->
+                                byNode.values().stream()
+                                        .anyMatch(its -> its.containsKey(one.name())))
+                .map(setting -> finding(setting, byNode))
+                .toList();
+    }
+
+    private void ask(Handshake node) {
+        SettingsExchange exchange = new SettingsExchange(own);
+        try {
+            byte[] answer =
+                    link.request(node.id(), PeerLink.Topic.SETTINGS, exchange.question(), TIMEOUT)
+                            .toCompletableFuture()
+                            .join();
+            differences.put(node.boot(), exchange.differences(answer));
+        } catch (RuntimeException e) { // the next check asks again
+            LOG.debug("settings of node={} not compared: {}", node.id(), e.toString());
+        }
+    }
+
+    private static Finding finding(
+            SharedSetting setting, Map<NodeAddress, Map<String, String>> byNode) {
+        Map<String, List<NodeAddress>> byValue = new LinkedHashMap<>();
+        byNode.forEach(
+                (node, values) ->
+                        byValue.computeIfAbsent(
+                                        values.getOrDefault(setting.name(), setting.value()),
+                                        _ -> new ArrayList<>())
+                                .add(node));
+        List<Phrase> groups = new ArrayList<>();
+        byValue.forEach(
+                (value, nodes) -> {
+                    Phrase hidden = groups.isEmpty() ? ONE_VALUE : OTHER_VALUE;
+                    boolean isShown = setting.secrecy() == SharedSetting.Secrecy.PUBLIC;
+                    groups.add(VALUE_ON.with(isShown ? value : hidden, Phrase.list(nodes)));
+                });
+        FindingKind kind =
+                setting.guardsAccess() ? FindingKind.SECURITY_DIFFERS : FindingKind.SETTING_DIFFERS;
+        return kind.at(setting.name(), Phrase.clauses(groups));
+    }
+}

@@ -1,0 +1,114 @@
+package dev.pharos.server.cluster.agreement;
+
+import dev.pharos.server.cluster.codec.ByteReader;
+import dev.pharos.server.cluster.codec.ByteWriter;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * One comparison of this node's shared settings with those of another member: a question and its
+ * answer. Each member hides secrets with its own {@link BlindingKey}. The question has this node's
+ * secrets, hidden with this node's key. The answer has three parts: the same secrets hidden with
+ * both keys, the other member's secrets hidden with its key, and its other settings as plain text.
+ *
+ * <p>Fails: {@code RuntimeException} if a message is invalid.
+ */
+final class SettingsExchange {
+    /** Stands for the value of a secret that differs from that of this node. */
+    private static final String OTHER_SECRET = "(another secret)";
+
+    private static final int VERSION = 1;
+
+    private final List<SharedSetting> own;
+    private final Map<String, BlindingKey> keys = new TreeMap<>();
+
+    SettingsExchange(List<SharedSetting> own) {
+        this.own = own;
+        own.stream()
+                .filter(SettingsExchange::isBlinded)
+                .forEach(setting -> keys.put(setting.name(), new BlindingKey()));
+    }
+
+    /** A secret that is not set is sent as an empty value. */
+    private static boolean isBlinded(SharedSetting setting) {
+        return setting.secrecy() == SharedSetting.Secrecy.SECRET && !setting.value().isEmpty();
+    }
+
+    private BlindingKey keyOf(SharedSetting setting) {
+        return Objects.requireNonNull(keys.get(setting.name()));
+    }
+
+    private Map<String, String> blindedSecrets() {
+        Map<String, String> points = new TreeMap<>();
+        own.stream()
+                .filter(SettingsExchange::isBlinded)
+                .forEach(one -> points.put(one.name(), keyOf(one).blind(one.value())));
+        return points;
+    }
+
+    byte[] question() {
+        ByteWriter out = new ByteWriter();
+        out.int32(VERSION);
+        out.texts(blindedSecrets());
+        return out.toBytes();
+    }
+
+    /** Returns the answer to the question of another member. */
+    byte[] answer(byte[] question) {
+        Map<String, String> asked = open(question).texts();
+        Map<String, String> clear = new TreeMap<>();
+        Map<String, String> blindedTwice = new TreeMap<>();
+        for (SharedSetting setting : own) {
+            String point = asked.get(setting.name());
+            if (!isBlinded(setting)) {
+                clear.put(setting.name(), setting.value());
+            } else if (point != null) {
+                blindedTwice.put(setting.name(), keyOf(setting).blindAgain(point));
+            }
+        }
+        ByteWriter out = new ByteWriter();
+        out.int32(VERSION);
+        out.texts(clear);
+        out.texts(blindedSecrets());
+        out.texts(blindedTwice);
+        return out.toBytes();
+    }
+
+    /**
+     * Returns the other member's values that differ from those of this node, by name. A setting
+     * that only one of the two releases has is no difference.
+     */
+    Map<String, String> differences(byte[] answer) {
+        ByteReader in = open(answer);
+        Map<String, String> clear = in.texts();
+        Map<String, String> theirSecrets = in.texts();
+        Map<String, String> ourSecrets = in.texts();
+        Map<String, String> different = new TreeMap<>();
+        for (SharedSetting setting : own) {
+            String value = clear.get(setting.name());
+            String point = theirSecrets.get(setting.name());
+            if (value != null && !value.equals(setting.value())) {
+                different.put(setting.name(), value);
+            } else if (point != null
+                    && !(isBlinded(setting)
+                            && keyOf(setting)
+                                    .blindAgain(point)
+                                    .equals(ourSecrets.get(setting.name())))) {
+                different.put(setting.name(), OTHER_SECRET);
+            }
+        }
+        return different;
+    }
+
+    private static ByteReader open(byte[] message) {
+        ByteReader in = new ByteReader(ByteBuffer.wrap(message));
+        int version = in.int32();
+        if (version != VERSION) {
+            throw in.broken("settings of version " + version + " (expected: " + VERSION + ")");
+        }
+        return in;
+    }
+}

@@ -1,0 +1,88 @@
+package dev.pharos.server.cluster.agreement;
+
+import dev.pharos.server.cluster.report.ClusterFindings;
+import dev.pharos.server.cluster.report.ClusterObservation;
+import dev.pharos.server.cluster.report.SeedStatus;
+import dev.pharos.server.cluster.report.StoreMark;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.spi.finding.Phrase;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Puts the differences between the stores of members into words. */
+final class StoreFindings {
+    private static final Phrase FOLDER = new Phrase("the data folder", "数据目录");
+    private static final Phrase DATABASE = new Phrase("the database {address}", "数据库 {address}");
+    private static final Phrase AT_SAME_ADDRESS =
+            new Phrase("a different database at the same address", "同一地址上的另一个数据库");
+
+    private StoreFindings() {}
+
+    /** Returns the finding of a node that does not use the store at {@code address}. */
+    static Finding refused(NodeAddress node, String address, String clusterAddress) {
+        return FindingKind.STORE_NOT_SHARED.at(
+                node, describe(address), describeBeside(clusterAddress, address));
+    }
+
+    /** Returns a finding for each other member that has refused its store. */
+    static List<Finding> refusedOthers(ClusterObservation observation) {
+        List<Finding> all = new ArrayList<>();
+        Optional<StoreMark> confirmed =
+                Stream.concat(
+                                observation.own().details().stream(),
+                                observation.reportingOthers().stream()
+                                        .flatMap(seed -> seed.details().stream()))
+                        .map(details -> details.store().mark())
+                        .filter(StoreMark::isConfirmed)
+                        .findFirst();
+        for (SeedStatus seed : observation.reportingOthers()) {
+            if (seed.hasRefusedStore() && confirmed.isPresent()) {
+                String address = seed.details().orElseThrow().store().mark().address();
+                all.add(refused(seed.seed().address(), address, confirmed.get().address()));
+            }
+        }
+        return all;
+    }
+
+    /** Returns the findings of a node that uses its store while other members use another one. */
+    static List<Finding> between(NodeAddress self, StoreRule rule) {
+        List<Finding> all = new ArrayList<>();
+        for (StoreRule.Other other : rule.opponents()) {
+            all.add(
+                    FindingKind.STORES_SPLIT.at(
+                            other.address(),
+                            describe(other.mark().address()),
+                            self,
+                            describeBeside(rule.address(), other.mark().address())));
+        }
+        if (rule.different().anyMatch(rule::isSeparatedByMove)) {
+            all.add(
+                    FindingKind.STORE_MOVE_UNFINISHED.at(
+                            ClusterFindings.CLUSTER, Phrase.list(membersOnFolder(self, rule))));
+        }
+        return all;
+    }
+
+    private static List<NodeAddress> membersOnFolder(NodeAddress self, StoreRule rule) {
+        return Stream.concat(
+                        Stream.of(self).filter(_ -> rule.address().equals(StoreMark.FOLDER)),
+                        rule.others().stream()
+                                .filter(other -> other.mark().hasUsedFolder())
+                                .map(StoreRule.Other::address))
+                .sorted(Comparator.comparing(NodeAddress::toString))
+                .toList();
+    }
+
+    private static Phrase describe(String address) {
+        return address.equals(StoreMark.FOLDER) ? FOLDER : DATABASE.with(address);
+    }
+
+    private static Phrase describeBeside(String address, String named) {
+        return address.equals(named) ? AT_SAME_ADDRESS : describe(address);
+    }
+}

@@ -1,0 +1,211 @@
+package dev.pharos.server.cluster.agreement;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.report.StoreMark;
+import dev.pharos.server.cluster.report.StoreMark.Standing;
+import dev.pharos.server.cluster.report.StoreReport;
+import dev.pharos.server.spi.NodeAddress;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether the store that this node's settings name is the cluster's store.
+ *
+ * <p>A node with a new data folder, or with changed settings, needs a confirmed member that uses
+ * the same store. If no member is confirmed, as in a new cluster, the store that most members name
+ * becomes the cluster's store. A confirmed node keeps its store unless a majority uses another one.
+ *
+ * @param address the store that the settings name, as in {@link StoreMark}
+ * @param last the store that this node has last used
+ * @param hasCopy whether this node has a copy of the configurations of a database
+ * @param voters the voting members; empty before this node knows them
+ * @param others the other nodes that have reported lately
+ */
+record StoreRule(
+        NodeId self,
+        String address,
+        StoreMark last,
+        boolean hasCopy,
+        List<NodeId> voters,
+        List<Other> others) {
+    /** How the store of another member compares with this node's store. */
+    enum Match {
+        SAME,
+        DIFFERENT,
+        UNKNOWN
+    }
+
+    /**
+     * Another node.
+     *
+     * @param store absent if the node runs release 0.3.0
+     * @param match {@code UNKNOWN} unless its store is confirmed
+     */
+    record Other(NodeId id, NodeAddress address, Optional<StoreReport> store, Match match) {
+        StoreMark mark() {
+            return store.map(StoreReport::mark).orElse(StoreMark.NONE);
+        }
+
+        boolean hasLostDatabase() {
+            return !mark().isFolder() && store.filter(StoreReport::isLive).isEmpty();
+        }
+
+        boolean isRefused() {
+            return store.filter(StoreReport::isRefused).isPresent();
+        }
+    }
+
+    /** The decision. */
+    sealed interface Verdict {
+        /** This node may use its store. */
+        record Use(Standing standing) implements Verdict {}
+
+        /** The cluster uses the store at this address instead. */
+        record Refuse(String clusterAddress) implements Verdict {}
+
+        /** Too few members have reported. */
+        record Wait() implements Verdict {}
+    }
+
+    /** Returns whether this node was confirmed with the settings that it has now. */
+    boolean isConfirmed() {
+        return last.isConfirmed() && last.address().equals(address);
+    }
+
+    /** Returns whether a confirmed member uses the same store as this node. */
+    boolean hasMemberWithSameStore() {
+        return others.stream().anyMatch(other -> other.match() == Match.SAME);
+    }
+
+    Verdict decide() {
+        return isConfirmed() ? decideAgain() : decideFirst();
+    }
+
+    private Verdict decideAgain() {
+        Map<Long, List<Other>> byDatabaseId =
+                opponents().stream()
+                        .filter(other -> voters.contains(other.id()))
+                        .collect(
+                                Collectors.groupingBy(
+                                        other ->
+                                                other.store()
+                                                        .orElseThrow()
+                                                        .position()
+                                                        .databaseId()));
+        for (List<Other> group : byDatabaseId.values()) {
+            if (isMajority(group.size())) {
+                return new Verdict.Refuse(group.getFirst().mark().address());
+            }
+        }
+        return new Verdict.Use(haveAllSwitched() ? Standing.CONFIRMED : last.standing());
+    }
+
+    private Verdict decideFirst() {
+        Standing confirmed = isSwitching() ? Standing.MOVING : Standing.CONFIRMED;
+        if (hasMemberWithSameStore()) {
+            return new Verdict.Use(confirmed);
+        }
+        if (isReplacingLostDatabase()) {
+            return new Verdict.Use(last.standing());
+        }
+        List<Other> opponents = isSwitching() ? opponents() : different().toList();
+        if (!opponents.isEmpty()) {
+            return new Verdict.Refuse(opponents.getFirst().mark().address());
+        }
+        if (isSwitching()) {
+            return new Verdict.Use(confirmed);
+        }
+        if (others.stream().anyMatch(other -> other.store().isEmpty())) {
+            return new Verdict.Use(Standing.ASSUMED);
+        }
+        return voters.contains(self) && isMajority(1 + reportingVoters().count()) && isMostNamed()
+                ? new Verdict.Use(confirmed)
+                : new Verdict.Wait();
+    }
+
+    /**
+     * Returns whether this node's settings name a new database, and no other member can write to
+     * the old database. The node may then connect, but it serves its copy and writes nothing until
+     * an operator decides.
+     */
+    boolean isReplacingLostDatabase() {
+        boolean hasChangedDatabase =
+                last.isConfirmed() && !last.isFolder() && !isFolder() && !isConfirmed();
+        return hasChangedDatabase
+                && hasCopy
+                && different().findAny().isPresent()
+                && different().allMatch(Other::hasLostDatabase);
+    }
+
+    /** Returns whether this node is switching from its data folder to a database. */
+    private boolean isSwitching() {
+        return last.hasUsedFolder() && !isFolder();
+    }
+
+    private boolean isFolder() {
+        return address.equals(StoreMark.FOLDER);
+    }
+
+    Stream<Other> different() {
+        return others.stream().filter(other -> other.match() == Match.DIFFERENT);
+    }
+
+    /**
+     * Returns the members that use another store. A difference is expected, and does not count,
+     * while the cluster moves into a database or replaces a lost one.
+     */
+    List<Other> opponents() {
+        if (isReplacingLostDatabase()) {
+            return List.of();
+        }
+        return different().filter(other -> !isSeparatedByMove(other)).toList();
+    }
+
+    /** Returns whether just one of this node and the other node has switched to the database. */
+    boolean isSeparatedByMove(Other other) {
+        boolean isMoveUnderWay =
+                isSwitching()
+                        || last.standing() == Standing.MOVING
+                        || others.stream()
+                                .anyMatch(one -> one.mark().standing() == Standing.MOVING);
+        return isMoveUnderWay && isFolder() != other.mark().isFolder();
+    }
+
+    private boolean haveAllSwitched() {
+        long switched =
+                reportingVoters()
+                        .filter(other -> other.mark().isConfirmed() && !other.mark().isFolder())
+                        .count();
+        return voters.contains(self) && 1 + switched == voters.size();
+    }
+
+    private Stream<Other> reportingVoters() {
+        return others.stream().filter(other -> voters.contains(other.id()));
+    }
+
+    private boolean isMajority(long members) {
+        return members > voters.size() / 2;
+    }
+
+    /**
+     * Returns whether this node names the store that most nodes name. In a tie, the store of the
+     * node with the lowest id wins.
+     */
+    private boolean isMostNamed() {
+        NavigableMap<NodeId, String> named = new TreeMap<>(Map.of(self, address));
+        others.stream()
+                .filter(other -> !other.isRefused())
+                .forEach(other -> named.put(other.id(), other.mark().address()));
+        Collection<String> all = named.values();
+        return Collections.max(all, Comparator.comparingInt(one -> Collections.frequency(all, one)))
+                .equals(address);
+    }
+}

@@ -1,0 +1,90 @@
+package dev.pharos.server.cluster.membership;
+
+import dev.pharos.server.cluster.report.ClusterFindings;
+import dev.pharos.server.cluster.report.ClusterObservation;
+import dev.pharos.server.cluster.seed.SeedListWatcher;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.FindingWatch;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.spi.finding.Findings.Finding;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/** Finds what is wrong with the cluster, as this node sees it. Thread: one at a time. */
+public final class ClusterCheck {
+    /** Checks that a restart of a node or an edit of the lists may take without a finding. */
+    private static final int LASTING_CHECKS = 4;
+
+    private static final int ELECTIONS_MAX = 5;
+    private static final Duration ELECTIONS_WINDOW = Duration.ofMinutes(2);
+
+    private final NodeRuntime runtime;
+    private final ClusterMembership membership;
+    private final SeedListWatcher list;
+    private final Deque<Long> electionMillis = new ArrayDeque<>();
+    private long term;
+
+    ClusterCheck(NodeRuntime runtime, ClusterMembership membership, SeedListWatcher list) {
+        this.runtime = runtime;
+        this.membership = membership;
+        this.list = list;
+    }
+
+    /** Starts to report the findings of the cluster. */
+    public static FindingWatch watch(
+            NodeRuntime runtime,
+            ClusterMembership membership,
+            SeedListWatcher list,
+            Findings findings) {
+        return FindingWatch.start(
+                runtime,
+                findings,
+                LASTING_CHECKS,
+                new ClusterCheck(runtime, membership, list)::run);
+    }
+
+    List<Finding> run() {
+        ClusterMembership.MembershipStatus status = membership.currentStatus();
+        if (membership.removedReason().isPresent()) {
+            return List.of(NoLeaderReason.explain(status).finding());
+        }
+        ClusterObservation observation = status.observation();
+        List<Finding> all = new ArrayList<>(new ClusterFindings(observation).all(runtime.millis()));
+        list.finding().ifPresent(all::add);
+        List<Finding> obstacles = membership.obstacles(observation);
+        String own = observation.ownAddress().toString();
+        if (obstacles.stream().anyMatch(one -> one.place().equals(own))) { // it is meant to leave
+            all.removeIf(one -> one.kind() == FindingKind.NODE_NOT_LISTED);
+        }
+        all.addAll(obstacles);
+        if (!observation.hasLeader()) {
+            Finding reason = NoLeaderReason.explain(status).finding();
+            // The last resort is for operators, and not for the 503 that every client gets.
+            all.add(
+                    reason.kind() == FindingKind.NO_MAJORITY
+                            ? FindingKind.MAJORITY_AWAY.at(reason.place(), reason.causeText())
+                            : reason);
+        } else {
+            countElection(observation.own().status().orElseThrow().term());
+        }
+        electionMillis.removeIf(at -> runtime.steadyMillis() - at > ELECTIONS_WINDOW.toMillis());
+        if (electionMillis.size() >= ELECTIONS_MAX) {
+            all.add(
+                    FindingKind.REPEATED_ELECTIONS.at(
+                            ClusterFindings.CLUSTER, ELECTIONS_MAX, ELECTIONS_WINDOW.toMinutes()));
+        }
+        return all;
+    }
+
+    /** Several terms between two checks count once: this node may have been away. */
+    private void countElection(long now) {
+        if (term != 0 && now != term) {
+            electionMillis.add(runtime.steadyMillis());
+        }
+        term = now;
+    }
+}

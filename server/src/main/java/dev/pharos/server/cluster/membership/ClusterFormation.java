@@ -1,0 +1,255 @@
+package dev.pharos.server.cluster.membership;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.report.ClusterFindings;
+import dev.pharos.server.cluster.report.ClusterObservation;
+import dev.pharos.server.cluster.report.SeedStatus;
+import dev.pharos.server.spi.cluster.SeedNodes;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.spi.finding.Phrase;
+import dev.pharos.server.text.ShellWords;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides what a node does that does not belong to a cluster yet. A cluster is founded exactly
+ * once: by the node with the lowest id, after all listed nodes have reported the same list and that
+ * they have no data. If one node has data, that node founds the cluster, and the others join it.
+ */
+sealed interface ClusterFormation {
+    /**
+     * Wait for other nodes. {@code isBrief} means that the cause will pass by itself in a moment.
+     */
+    record Waiting(Finding finding, boolean isBrief) implements ClusterFormation {
+        Waiting(Finding finding) {
+            this(finding, false);
+        }
+
+        /** {@code step}: what is going on, as a text or a {@link Phrase}. */
+        static Waiting briefly(Object step) {
+            return new Waiting(FindingKind.LEADER_EXPECTED.at(ClusterFindings.CLUSTER, step), true);
+        }
+
+        String cause() {
+            return finding.cause();
+        }
+
+        String remedy() {
+            return finding.remedy();
+        }
+    }
+
+    /** Found a new cluster. */
+    record Found() implements ClusterFormation {}
+
+    /**
+     * All nodes that a DNS name resolves to are up and agree. The name may still be filling with
+     * further nodes, so this has to be stable for a while before one of them founds the cluster.
+     *
+     * @param nodes their ids, the lowest first
+     */
+    record AwaitStability(SeedNodes seeds, List<NodeId> nodes) implements ClusterFormation {
+        public AwaitStability {
+            nodes = nodes.stream().sorted().toList();
+        }
+
+        NodeId founder() {
+            return nodes.getFirst();
+        }
+
+        Finding finding() {
+            return FindingKind.NAME_SETTLES.at(
+                    ClusterFindings.CLUSTER, seeds, founder(), FormationDelay.STANDARD.toSeconds());
+        }
+
+        String cause() {
+            return finding().cause();
+        }
+    }
+
+    /** Join an existing cluster. */
+    record Join(String cluster) implements ClusterFormation {}
+
+    /** Refuse to take part, because waiting does not help. */
+    record Refuse(Finding finding) implements ClusterFormation {
+        String cause() {
+            return finding.cause();
+        }
+
+        String remedy() {
+            return finding.remedy();
+        }
+    }
+
+    static ClusterFormation decide(ClusterObservation observation) {
+        Optional<Refuse> refusal = refusal(observation);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        if (!observation.own().empty()) {
+            return new Found();
+        }
+        Optional<String> cluster =
+                observation.seeds().stream()
+                        .filter(SeedStatus::reached)
+                        .flatMap(seed -> seed.cluster().stream())
+                        .findFirst();
+        if (cluster.isPresent() && observation.isComplete()) {
+            return new Join(cluster.get());
+        }
+        return cluster.isPresent()
+                ? Waiting.briefly(
+                        new Phrase("this node is contacting the listed nodes", "本节点正在联系列表中的节点"))
+                : decideWithoutData(observation);
+    }
+
+    /** Returns a conflict that only an operator can resolve. */
+    private static Optional<Refuse> refusal(ClusterObservation observation) {
+        Optional<SeedStatus> copy = observation.findDuplicate();
+        if (copy.isPresent()) {
+            return Optional.of(new Refuse(new ClusterFindings(observation).copy(copy.get())));
+        }
+        List<SeedStatus> clusters =
+                observation.seeds().stream().filter(seed -> seed.cluster().isPresent()).toList();
+        List<SeedStatus> filled =
+                observation.seeds().stream()
+                        .filter(seed -> !observation.isSelf(seed) && seed.cluster().isEmpty())
+                        .filter(seed -> seed.report().filter(one -> !one.empty()).isPresent())
+                        .toList();
+        if (clusters.stream().map(SeedStatus::cluster).distinct().count() > 1) {
+            Phrase memberships =
+                    Phrase.list(
+                            clusters.stream().map(ClusterFormation::describeMembership).toList());
+            return Optional.of(
+                    new Refuse(
+                            FindingKind.CLUSTERS_MIXED.at(ClusterFindings.CLUSTER, memberships)));
+        }
+        if (!observation.own().empty() && !(clusters.isEmpty() && filled.isEmpty())) {
+            return Optional.of(dataConflict(observation, clusters, filled));
+        }
+        return Optional.empty();
+    }
+
+    /** Describes the conflict between this node's data and that of other nodes. */
+    private static Refuse dataConflict(
+            ClusterObservation observation, List<SeedStatus> clusters, List<SeedStatus> filled) {
+        Phrase hasData = new Phrase("the node at {node} has data too", "节点 {node} 也有数据");
+        List<Phrase> others =
+                Stream.concat(
+                                clusters.stream().map(ClusterFormation::describeMembership),
+                                filled.stream().map(seed -> hasData.with(seed.seed())))
+                        .toList();
+        return new Refuse(
+                FindingKind.DATA_CONFLICT.at(observation.self().address(), Phrase.list(others)));
+    }
+
+    private static Phrase describeMembership(SeedStatus seed) {
+        return new Phrase("the node at {node} belongs to the cluster {id}", "节点 {node} 属于集群 {id}")
+                .with(seed.seed(), seed.cluster().orElseThrow());
+    }
+
+    /** Decides among nodes that all have no data. */
+    private static ClusterFormation decideWithoutData(ClusterObservation observation) {
+        Optional<SeedNodes> excluded = observation.excluded();
+        List<SeedStatus> counted =
+                observation.listedSeeds().stream()
+                        .filter(
+                                seed ->
+                                        excluded.flatMap(nodes -> nodes.find(seed.seed().address()))
+                                                .isEmpty())
+                        .toList();
+        if (counted.stream().allMatch(seed -> observation.isSelf(seed) || seed.reached())
+                && counted.stream().noneMatch(observation::isSelf)) {
+            return new Waiting(new ClusterFindings(observation).notListed());
+        }
+        List<SeedStatus> missing =
+                counted.stream()
+                        .filter(seed -> !observation.isSelf(seed) && seed.report().isEmpty())
+                        .toList();
+        return missing.isEmpty()
+                ? decideWithAllPresent(observation, counted)
+                : new Waiting(notFounded(observation, counted, missing));
+    }
+
+    private static Finding notFounded(
+            ClusterObservation observation, List<SeedStatus> counted, List<SeedStatus> missing) {
+        Phrase names =
+                Phrase.list(missing.stream().map(ClusterFormation::describeMissing).toList());
+        if (counted.stream().noneMatch(observation::isSelf)) {
+            Phrase unlisted =
+                    new Phrase(
+                            "and none of the reachable entries is this node, at {node}",
+                            "且可连接的地址都不是本节点 {node}");
+            names = Phrase.clauses(List.of(names, unlisted.with(observation.self().address())));
+        }
+        int here = counted.size() - missing.size();
+        Optional<Phrase> remedies = new ClusterFindings(observation).specialRemedies(missing);
+        if (remedies.isPresent()) {
+            return FindingKind.FOUNDING_BLOCKED.at(
+                    ClusterFindings.CLUSTER, here, counted.size(), names, remedies.get());
+        }
+        String entries =
+                missing.stream()
+                        .map(seed -> seed.seed().address().toString())
+                        .collect(Collectors.joining(","));
+        return FindingKind.NOT_FOUNDED.at(
+                ClusterFindings.CLUSTER, here, counted.size(), names, ShellWords.quoted(entries));
+    }
+
+    private static Phrase describeMissing(SeedStatus seed) {
+        Phrase reason =
+                seed.reached()
+                        ? new Phrase("it has not reported its list yet", "尚未报告其列表")
+                        : seed.problem().phrase();
+        return new Phrase("{node} ({reason})", "{node}（{reason}）").with(seed.seed(), reason);
+    }
+
+    private static ClusterFormation decideWithAllPresent(
+            ClusterObservation observation, List<SeedStatus> counted) {
+        Optional<SeedStatus> filled =
+                counted.stream()
+                        .filter(seed -> seed.report().filter(one -> !one.empty()).isPresent())
+                        .findFirst();
+        if (filled.isPresent()) {
+            return Waiting.briefly(
+                    new Phrase(
+                                    "the node at {node} has data, and founds the cluster",
+                                    "节点 {node} 有数据，由它建立集群")
+                            .with(filled.get().seed()));
+        }
+        ClusterFindings findings = new ClusterFindings(observation);
+        Optional<Finding> mistake =
+                counted.stream()
+                        .flatMap(seed -> findings.differentList(seed).stream())
+                        .findFirst()
+                        .or(
+                                () ->
+                                        observation
+                                                .seedList()
+                                                .incompleteReason()
+                                                .map(
+                                                        reason ->
+                                                                FindingKind.LIST_INCOMPLETE.at(
+                                                                        ClusterFindings.CLUSTER,
+                                                                        reason)))
+                        .or(() -> findings.duplicate(counted));
+        if (mistake.isPresent()) {
+            return new Waiting(mistake.get());
+        }
+        List<NodeId> ids = counted.stream().map(seed -> seed.id().orElseThrow()).sorted().toList();
+        if (observation.seedList().mayGrow()) {
+            return new AwaitStability(observation.own().seeds(), ids);
+        }
+        NodeId lowest = ids.getFirst();
+        return lowest.equals(observation.self().id())
+                ? new Found()
+                : Waiting.briefly(
+                        new Phrase(
+                                        "all nodes are up, and {node} founds the cluster",
+                                        "所有节点均已启动，由 {node} 建立集群")
+                                .with(lowest));
+    }
+}

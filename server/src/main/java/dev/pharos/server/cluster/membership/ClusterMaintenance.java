@@ -1,0 +1,209 @@
+package dev.pharos.server.cluster.membership;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.report.ClusterObservation;
+import dev.pharos.server.cluster.report.NodeReport;
+import dev.pharos.server.cluster.report.NodeTrouble;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.spi.cluster.ClusterView.Cluster;
+import dev.pharos.server.spi.cluster.ClusterView.Node;
+import dev.pharos.server.spi.cluster.ListPreview;
+import dev.pharos.server.spi.cluster.Maintenance;
+import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerLiveness;
+import dev.pharos.server.spi.cluster.RaftControl;
+import dev.pharos.server.spi.cluster.RaftRole;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Carries out what operators ask of a running cluster at this node. */
+public final class ClusterMaintenance implements Maintenance {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration POLL = Duration.ofMillis(50);
+
+    /** Polls after a transfer in which this node must learn of the new leader. */
+    private static final int POLLS_MAX = 100;
+
+    private final NodeRuntime runtime;
+    private final ClusterMembership membership;
+    private final TroubleHandler trouble;
+    private final RaftControl raft;
+
+    private ClusterMaintenance(
+            NodeRuntime runtime,
+            ClusterMembership membership,
+            TroubleHandler trouble,
+            RaftControl raft) {
+        this.runtime = runtime;
+        this.membership = membership;
+        this.trouble = trouble;
+        this.raft = raft;
+    }
+
+    /** Starts to answer other nodes that ask this one to hand the lead over. */
+    public static ClusterMaintenance open(
+            NodeRuntime runtime,
+            ClusterMembership membership,
+            TroubleHandler trouble,
+            RaftControl raft) {
+        membership.link().handle(PeerLink.Topic.LEADER_TRANSFER, (_, to) -> answer(to, raft));
+        return new ClusterMaintenance(runtime, membership, trouble, raft);
+    }
+
+    /** The message is the id of the new leader. */
+    private static CompletionStage<byte[]> answer(byte[] message, RaftControl raft) {
+        return CompletableFuture.completedStage(new String(message, StandardCharsets.UTF_8))
+                .thenCompose(id -> raft.transferLeadership(new NodeId(id)))
+                .thenApply(_ -> new byte[0]);
+    }
+
+    @Override
+    public ListPreview preview(Optional<String> list) {
+        return membership.preview(list);
+    }
+
+    @Override
+    public CompletionStage<NodeAddress> transferLeader(Optional<NodeAddress> to) {
+        Cluster cluster = membership.view().now();
+        Node leader =
+                cluster.leader()
+                        .orElseThrow(() -> new FaultException(membership.noLeader().fault()));
+        Node target = to.map(address -> find(cluster, address)).orElseGet(() -> successor(cluster));
+        if (target.equals(leader)) {
+            return CompletableFuture.completedStage(leader.address());
+        }
+        if (!isFitFollower(target)) {
+            String problem = target.problem().isEmpty() ? "it is no follower" : target.problem();
+            throw refused(
+                    "node " + target.address() + " cannot lead: " + problem, "name another node");
+        }
+        NodeId id = target.id().orElseThrow();
+        CompletionStage<?> asked =
+                cluster.isLeading() ? raft.transferLeadership(id) : ask(leader, id);
+        CompletableFuture<NodeAddress> done = new CompletableFuture<>();
+        return asked.thenCompose(_ -> awaitLeader(target, POLLS_MAX, done));
+    }
+
+    private CompletionStage<byte[]> ask(Node leader, NodeId to) {
+        byte[] message = to.value().getBytes(StandardCharsets.UTF_8);
+        return membership
+                .link()
+                .request(
+                        leader.id().orElseThrow(), PeerLink.Topic.LEADER_TRANSFER, message, TIMEOUT)
+                .exceptionally(
+                        failure -> {
+                            throw refused(
+                                    "the leader "
+                                            + leader.address()
+                                            + " did not hand over: "
+                                            + StageFailures.cause(failure).getMessage(),
+                                    "run pharos cluster transfer-leader there, or try again");
+                        });
+    }
+
+    private CompletionStage<NodeAddress> awaitLeader(
+            Node target, int polls, CompletableFuture<NodeAddress> done) {
+        if (membership.view().now().leader().flatMap(Node::id).equals(target.id())) {
+            done.complete(target.address());
+        } else if (polls == 0) {
+            done.completeExceptionally(
+                    refused(
+                            "node " + target.address() + " did not take over",
+                            "see pharos status"));
+        } else {
+            runtime.after(POLL, runtime.tasks(), () -> awaitLeader(target, polls - 1, done));
+        }
+        return done;
+    }
+
+    private static Node find(Cluster cluster, NodeAddress address) {
+        List<NodeAddress> all = cluster.nodes().stream().map(Node::address).toList();
+        if (!all.contains(address)) {
+            throw new FaultException(new Fault.Invalid("to", address.toString(), "one of " + all));
+        }
+        return cluster.nodes().get(all.indexOf(address));
+    }
+
+    private static Node successor(Cluster cluster) {
+        return cluster.findSuccessor()
+                .or(() -> Optional.of(cluster.ownNode()).filter(ClusterMaintenance::isFitFollower))
+                .orElseThrow(() -> refused("no follower is fit to lead", "see pharos status"));
+    }
+
+    private static boolean isFitFollower(Node node) {
+        return node.liveness() == PeerLiveness.UP
+                && node.problem().isEmpty()
+                && node.status().filter(now -> now.role() == RaftRole.FOLLOWER).isPresent();
+    }
+
+    @Override
+    public void drain() {
+        trouble.drain();
+    }
+
+    @Override
+    public void undoDrain() {
+        trouble.undoDrain();
+    }
+
+    @Override
+    public Optional<String> majorityWarning() {
+        ClusterObservation observation = membership.currentStatus().observation();
+        List<NodeId> voters = observation.own().voters();
+        long others =
+                voters.stream()
+                        .flatMap(voter -> observation.findNode(voter).stream())
+                        .flatMap(seed -> seed.report().stream())
+                        .filter(report -> report.trouble().equals(NodeTrouble.NONE))
+                        .count();
+        if (membership.removedReason().isPresent()
+                || !voters.contains(observation.self().id())
+                || others > voters.size() / 2) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                ("without this node %d of %d members run without trouble, which is no majority:"
+                                + " durable writes end when it stops")
+                        .formatted(others, voters.size()));
+    }
+
+    @Override
+    public boolean holdsMajority() {
+        ClusterObservation observation = membership.currentStatus().observation();
+        List<NodeId> voters = observation.own().voters();
+        List<NodeTrouble> running =
+                voters.stream()
+                        .flatMap(voter -> observation.findNode(voter).stream())
+                        .flatMap(seed -> seed.report().stream())
+                        .map(NodeReport::trouble)
+                        .filter(other -> other.kind() != NodeTrouble.Kind.LOG)
+                        .toList();
+        return voters.contains(observation.self().id())
+                && observation.own().trouble().kind() != NodeTrouble.Kind.LOG
+                && isNeededForMajority(voters.size(), running);
+    }
+
+    /**
+     * Returns whether a member is down, and the majority would end without this node. If all
+     * running members report trouble, the whole cluster may be stopping, and they must not wait for
+     * each other. A member without its database does not report whether it is stopping.
+     *
+     * @param running the trouble of each other member that can vote now
+     */
+    static boolean isNeededForMajority(int voters, List<NodeTrouble> running) {
+        boolean isMemberDown = 1 + running.size() < voters;
+        return isMemberDown && running.size() == voters / 2 && running.contains(NodeTrouble.NONE);
+    }
+
+    private static FaultException refused(String cause, String remedy) {
+        return new FaultException(new Fault.Unavailable(cause, remedy));
+    }
+}

@@ -1,0 +1,270 @@
+package dev.pharos.server.cluster.membership;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.membership.MembershipChange.Membership;
+import dev.pharos.server.cluster.report.ClusterFindings;
+import dev.pharos.server.cluster.report.ClusterObservation;
+import dev.pharos.server.cluster.report.NodeReport;
+import dev.pharos.server.cluster.report.SeedStatus;
+import dev.pharos.server.cluster.seed.SeedList;
+import dev.pharos.server.cluster.seed.SeedListReader;
+import dev.pharos.server.cluster.seed.SeedListWatcher;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.ListPreview;
+import dev.pharos.server.spi.cluster.ListPreview.Change;
+import dev.pharos.server.spi.cluster.ListPreview.Node;
+import dev.pharos.server.spi.cluster.SeedNode;
+import dev.pharos.server.spi.cluster.SeedNodes;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Works out what a list of nodes would do, from what this node knows. It connects to no address of
+ * the list. Blocks while host names are resolved.
+ */
+record ListCheck(
+        ClusterObservation observation,
+        Membership membership,
+        ClusterMembership.Timing timing,
+        SeedListWatcher.Resolver resolver) {
+    /** Limit of entries, each of which may cost a DNS query. */
+    private static final int ENTRIES_MAX = 100;
+
+    /** Returns a reader that reads this text as {@code own} reads the list of this node. */
+    static SeedListReader readerOf(String text, SeedListReader own) {
+        int entries;
+        try {
+            entries = SeedNodes.parse(text, "list", 1).seeds().size();
+        } catch (FaultException _) { // the reader reports the mistake
+            entries = 0;
+        }
+        if (entries > ENTRIES_MAX) {
+            throw new FaultException(new Fault.TooLarge("nodes", entries, ENTRIES_MAX));
+        }
+        return new SeedListReader(
+                new SeedListWatcher.Settings(
+                        new SeedListWatcher.Location.InKey("the list", text),
+                        own.settings().standardPort(),
+                        own.settings().size(),
+                        own.settings().ownHost()),
+                own.resolver());
+    }
+
+    ListPreview preview(SeedListReader reader) {
+        SeedList list;
+        try {
+            list = reader.read();
+        } catch (IOException e) {
+            return new ListPreview(
+                    membership.voters().stream().map(this::staying).sorted(byAddress()).toList(),
+                    List.of(e.getMessage() + "; nodes keep their previous list"));
+        }
+        List<String> mistakes = new ArrayList<>();
+        for (List<String> entries : list.repeated()) {
+            mistakes.add(String.join(" and ", entries) + " are the same node; name it once");
+        }
+        Map<NodeId, NodeAddress> staying = new TreeMap<>();
+        List<NodeAddress> joining = new ArrayList<>();
+        for (SeedNode seed : list.seeds().seeds()) {
+            NodeAddress address = seed.address();
+            Optional<NodeId> member = findMember(address);
+            if (member.isEmpty()) {
+                joining.add(address);
+                mistake(seed).ifPresent(mistakes::add);
+                continue;
+            }
+            changedPeerPort(seed).ifPresent(mistakes::add);
+            NodeAddress twin = staying.putIfAbsent(member.get(), address);
+            if (twin != null) {
+                mistakes.add(twin + " and " + address + " are the same node; name it once");
+            }
+        }
+        List<NodeId> unlisted = new ArrayList<>(membership.voters());
+        unlisted.removeAll(staying.keySet());
+        List<Node> nodes = new ArrayList<>();
+        List<NodeAddress> additional = new ArrayList<>();
+        for (NodeAddress address : joining) {
+            Optional<NodeId> replaced =
+                    MembershipChange.replaced(observation, membership, list, address)
+                            .filter(unlisted::contains)
+                            .findFirst();
+            replaced.ifPresentOrElse(unlisted::remove, () -> additional.add(address));
+            nodes.add(joining(address, replaced));
+        }
+        for (NodeId voter : unlisted) {
+            if (MembershipChange.mayReturn(list, membership, observation.reaches(voter))) {
+                staying.put(voter, address(voter));
+            } else {
+                nodes.add(leaving(voter, list, additional.size(), unlisted.size()));
+            }
+        }
+        staying.keySet().forEach(voter -> nodes.add(staying(voter)));
+        nodes.sort(byAddress());
+        mistakes.addAll(countMistakes(staying.keySet(), joining));
+        return new ListPreview(nodes, mistakes);
+    }
+
+    private static Comparator<Node> byAddress() {
+        return Comparator.comparing(Node::address);
+    }
+
+    /** Finds the member at an address, also if the list has another name for its host. */
+    private Optional<NodeId> findMember(NodeAddress address) {
+        Optional<NodeId> there = status(address).flatMap(SeedStatus::id);
+        if (there.isPresent()) {
+            return there.filter(membership.voters()::contains);
+        }
+        return membership.voters().stream()
+                .filter(voter -> addresses(voter).anyMatch(known -> isSame(known, address)))
+                .findFirst();
+    }
+
+    private boolean isSame(NodeAddress one, NodeAddress other) {
+        return one.equals(other)
+                || (one.port() == other.port()
+                        && !Collections.disjoint(
+                                resolver.addresses(one.host()), resolver.addresses(other.host())));
+    }
+
+    private Optional<SeedStatus> status(NodeAddress address) {
+        return observation.seeds().stream()
+                .filter(seed -> seed.seed().address().equals(address))
+                .findFirst();
+    }
+
+    private Stream<NodeAddress> addresses(NodeId member) {
+        return MembershipChange.addresses(observation, membership, member);
+    }
+
+    private NodeAddress address(NodeId member) {
+        return addresses(member).findFirst().orElseGet(() -> new NodeAddress(member.value(), 0));
+    }
+
+    /** Returns why a listed node cannot join. One that does not run yet is no mistake. */
+    private Optional<String> mistake(SeedNode seed) {
+        if (seed.isDnsName() && resolver.addresses(seed.address().host()).isEmpty()) {
+            return Optional.of("the name " + seed.address().host() + " resolves to no address");
+        }
+        Optional<SeedStatus> status = status(seed.address());
+        return status.flatMap(one -> MembershipChange.levelObstacle(one, membership))
+                .map(finding -> finding.cause() + "; " + finding.remedy())
+                .or(() -> status.flatMap(this::refusal));
+    }
+
+    private Optional<String> refusal(SeedStatus seed) {
+        return new ClusterFindings(observation)
+                .specialRemedies(List.of(seed))
+                .map(
+                        remedy ->
+                                seed.seed().address()
+                                        + " cannot join: "
+                                        + seed.problem()
+                                        + "; "
+                                        + remedy);
+    }
+
+    /** A running member keeps its peer port, so nodes would no longer reach it. */
+    private Optional<String> changedPeerPort(SeedNode seed) {
+        int listed = seed.peerPort(timing.portOffset());
+        return status(seed.address())
+                .filter(now -> now.reached() || observation.isSelf(now))
+                .map(now -> now.seed().peerPort(timing.portOffset()))
+                .filter(port -> port != listed)
+                .map(
+                        port ->
+                                seed.address()
+                                        + " runs with the peer port "
+                                        + port
+                                        + ", not "
+                                        + listed
+                                        + "; correct its entry, or stop it first");
+    }
+
+    private Node staying(NodeId member) {
+        return new Node(
+                address(member), Change.STAYS, observation.reaches(member) ? "" : "not reached");
+    }
+
+    private Node joining(NodeAddress address, Optional<NodeId> replaced) {
+        String when =
+                status(address)
+                        .filter(SeedStatus::isTried)
+                        .map(
+                                seed ->
+                                        seed.reached()
+                                                ? "once it has caught up"
+                                                : "once it is reached; now: " + seed.problem())
+                        .orElse("once it runs, and one member lists it");
+        String instead =
+                replaced.map(old -> "in place of the former member at " + address(old) + ", ")
+                        .orElse("");
+        return new Node(address, Change.JOINS, instead + when);
+    }
+
+    private Node leaving(NodeId member, SeedList list, int joining, int leaving) {
+        Duration delay = list.mayGrow() ? timing.dnsRemovalDelay() : timing.removalDelay();
+        StringBuilder when =
+                new StringBuilder(delay.toSeconds() + " s after no running member lists it");
+        if (joining > 0) {
+            when.append(
+                    leaving > joining
+                            ? "; one member stays for each node that has not joined yet"
+                            : ", and a new node has its vote");
+        }
+        List<String> listing =
+                membership.voters().stream()
+                        .filter(voter -> lists(voter, member))
+                        .map(voter -> address(voter).toString())
+                        .sorted()
+                        .toList();
+        if (!listing.isEmpty()) {
+            when.append("; now listed by ").append(String.join(", ", listing));
+        }
+        return new Node(address(member), Change.LEAVES, when.toString());
+    }
+
+    private boolean lists(NodeId voter, NodeId member) {
+        Optional<NodeReport> report =
+                voter.equals(observation.self().id())
+                        ? Optional.of(observation.own())
+                        : observation.findNode(voter).flatMap(SeedStatus::report);
+        return report.filter(
+                        one -> addresses(member).anyMatch(at -> one.seeds().find(at).isPresent()))
+                .isPresent();
+    }
+
+    private List<String> countMistakes(Set<NodeId> staying, List<NodeAddress> joining) {
+        List<String> mistakes = new ArrayList<>();
+        int members = staying.size() + joining.size();
+        long running = staying.stream().filter(observation::reaches).count() + joining.size();
+        if (staying.isEmpty()) {
+            mistakes.add("the list names none of the members; is it that of another cluster?");
+        }
+        if (running <= members / 2) {
+            mistakes.add(
+                    "%d of the %d members would run, which is no majority; start the others first"
+                            .formatted(running, members));
+        }
+        if (members % 2 == 0) {
+            mistakes.add(
+                    "%d members survive no more failures than %d; list an odd number"
+                            .formatted(members, members - 1));
+        }
+        if (observation.own().status().flatMap(ClusterView.RaftStatus::leader).isEmpty()) {
+            mistakes.add("members change only while there is a leader; see pharos status");
+        }
+        return mistakes;
+    }
+}

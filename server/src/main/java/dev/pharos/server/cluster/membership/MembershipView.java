@@ -1,0 +1,156 @@
+package dev.pharos.server.cluster.membership;
+
+import com.alipay.sofa.jraft.Node;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.membership.ClusterMembership.MembershipStatus;
+import dev.pharos.server.cluster.report.ClusterObservation;
+import dev.pharos.server.cluster.report.NodeReport;
+import dev.pharos.server.cluster.report.SeedStatus;
+import dev.pharos.server.cluster.transport.Handshake;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.PeerLiveness;
+import dev.pharos.server.spi.cluster.RaftRole;
+import dev.pharos.server.spi.finding.Phrase;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Cluster status, derived from this node's view of the membership. */
+final class MembershipView implements ClusterView {
+    /** Time out of reach after which clients connected to a node count as gone. */
+    private static final Duration DOWN_AFTER = Duration.ofSeconds(10);
+
+    /** Offset from the HTTP port to the gRPC port of a node that has not reported it. */
+    private static final int GRPC_PORT_OFFSET = 1000;
+
+    private final ClusterMembership membership;
+
+    MembershipView(ClusterMembership membership) {
+        this.membership = membership;
+    }
+
+    @Override
+    public Cluster now() {
+        MembershipStatus current = membership.currentStatus();
+        ClusterObservation observation = current.observation();
+        Optional<RaftStatus> status = observation.own().status();
+        List<Node> nodes = new ArrayList<>();
+        for (SeedStatus seed : observation.seeds()) {
+            nodes.add(
+                    observation.isSelf(seed)
+                            ? own(observation, seed.seed().address())
+                            : other(current, seed));
+        }
+        if (observation.ownEntry().isEmpty()) {
+            nodes.add(own(observation, observation.self().address()));
+        }
+        nodes.sort(Comparator.comparing(Node::address));
+        Optional<Fault> refusal =
+                status.flatMap(RaftStatus::leader).isPresent()
+                        ? Optional.empty()
+                        : Optional.of(NoLeaderReason.determine(current).fault());
+        return new Cluster(
+                observation.self().id(),
+                false,
+                current.content().cluster(),
+                ofOneLeader(nodes),
+                refusal);
+    }
+
+    @Override
+    public Optional<Phrase> whyNoLeader() {
+        MembershipStatus current = membership.currentStatus();
+        if (current.observation().hasLeader()) {
+            return Optional.empty();
+        }
+        NoLeaderReason.Explanation reason = NoLeaderReason.explain(current);
+        return Optional.of(
+                Phrase.clauses(
+                        List.of(
+                                reason.causeAt(current.observation().ownAddress()),
+                                reason.finding().remedyText())));
+    }
+
+    /**
+     * Shows at most one leader: one whose term is older than that of another node's leader has been
+     * replaced.
+     */
+    static List<Node> ofOneLeader(List<Node> nodes) {
+        long newest =
+                nodes.stream()
+                        .flatMap(node -> node.status().stream())
+                        .filter(status -> status.leader().isPresent())
+                        .mapToLong(RaftStatus::term)
+                        .max()
+                        .orElse(0);
+        return nodes.stream()
+                .map(
+                        node ->
+                                node.status()
+                                        .filter(status -> status.role() == RaftRole.LEADER)
+                                        .filter(status -> status.term() < newest)
+                                        .map(status -> node.withStatus(status.withUnknownRole()))
+                                        .orElse(node))
+                .toList();
+    }
+
+    private static Node own(ClusterObservation observation, NodeAddress address) {
+        Handshake self = observation.self();
+        return new Node(
+                address,
+                Optional.of(self.id()),
+                self.grpcPort(),
+                self.peerPort(),
+                PeerLiveness.UP,
+                Duration.ZERO,
+                observation.isUnlisted()
+                        ? "not in " + observation.seedList().source()
+                        : observation.own().trouble().text(),
+                observation.own().status());
+    }
+
+    private static Node other(MembershipStatus current, SeedStatus seed) {
+        Duration since = Duration.ofMillis(Math.max(0, current.nowMillis() - seed.sinceMillis()));
+        NodeAddress address = seed.seed().address();
+        Optional<NodeId> id = seed.id().or(() -> previousId(current, address));
+        return new Node(
+                address,
+                id,
+                seed.handshake().map(Handshake::grpcPort).orElse(address.port() + GRPC_PORT_OFFSET),
+                seed.handshake()
+                        .map(Handshake::peerPort)
+                        .orElseGet(() -> seed.seed().peerPort(current.portOffset())),
+                liveness(seed, id.isPresent(), since),
+                since,
+                seed.report().map(report -> report.trouble().text()).orElse(seed.problem().text()),
+                seed.report()
+                        .flatMap(NodeReport::status)
+                        .or(
+                                () ->
+                                        id.map(current.raftStatuses()::get)
+                                                .map(RaftStatus::withUnknownRole)));
+    }
+
+    /** Returns the node that was known at this address before this node started. */
+    private static Optional<NodeId> previousId(MembershipStatus current, NodeAddress address) {
+        return current.content().known().entrySet().stream()
+                .filter(entry -> entry.getValue().equals(address))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    private static PeerLiveness liveness(SeedStatus seed, boolean isKnown, Duration since) {
+        if (seed.reached()) {
+            return PeerLiveness.UP;
+        }
+        if (!isKnown || (seed.handshake().isEmpty() && !seed.isTried())) {
+            return PeerLiveness.UNKNOWN;
+        }
+        return since.compareTo(DOWN_AFTER) < 0 ? PeerLiveness.SUSPECT : PeerLiveness.DOWN;
+    }
+}

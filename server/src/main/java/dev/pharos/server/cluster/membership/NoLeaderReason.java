@@ -1,0 +1,288 @@
+package dev.pharos.server.cluster.membership;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.membership.ClusterMembership.MembershipStatus;
+import dev.pharos.server.cluster.membership.ClusterStateFile.Stage;
+import dev.pharos.server.cluster.report.ClusterFindings;
+import dev.pharos.server.cluster.report.ClusterObservation;
+import dev.pharos.server.cluster.report.NodeReport;
+import dev.pharos.server.cluster.report.SeedStatus;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
+import dev.pharos.server.spi.cluster.RaftRole;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.spi.finding.Phrase;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reason why there is no leader for durable writes: which nodes are missing, where, since when, and
+ * why.
+ *
+ * @param holdMillis how long to hold a write because a leader is expected soon; 0 if none is. Unit:
+ *     milliseconds
+ */
+public record NoLeaderReason(Fault fault, long holdMillis) {
+    /** Time within which an election ends, unless the voters cannot reach each other. */
+    public static final long ELECTION_MILLIS = 700;
+
+    /** With all members present, as after a handover, even a slow election ends with a leader. */
+    static final long HANDOVER_MILLIS = 2_000;
+
+    /** A node that is added must first copy all data; clients wait for 3 s. */
+    static final long ADDING_MILLIS = 2_500;
+
+    /** Reason on a standalone node. */
+    public static final NoLeaderReason STANDALONE =
+            new NoLeaderReason(
+                    new Fault.NoLeader(
+                            "this standalone node is not the leader of its own log now",
+                            "try again in a moment"),
+                    0);
+
+    private static final String PLACE = ClusterFindings.CLUSTER;
+    private static final Phrase SEEN_BY =
+            new Phrase("as node {node} sees it, {cause}", "从节点 {node} 看，{cause}");
+    private static final Phrase COUNT =
+            new Phrase(
+                    "{here} of {all} reached, {needed} needed",
+                    "{all} 个节点中 {here} 个可达，至少需要 {needed} 个");
+    private static final Phrase DETAILED = new Phrase("{text}: {details}", "{text}：{details}");
+    private static final Phrase ELECTION = new Phrase("an election is in progress", "正在选举");
+
+    /** The reason as a finding. */
+    record Explanation(Finding finding, long holdMillis) {
+        /**
+         * Returns the cause with the node that sees it, as callers may reach it through a proxy.
+         */
+        Phrase causeAt(NodeAddress node) {
+            return SEEN_BY.with(node, finding.causeText());
+        }
+    }
+
+    static NoLeaderReason determine(MembershipStatus membership) {
+        Explanation reason = explain(membership);
+        String cause = reason.causeAt(membership.observation().ownAddress()).english();
+        return new NoLeaderReason(
+                new Fault.NoLeader(cause, reason.finding().remedy()), reason.holdMillis());
+    }
+
+    static Explanation explain(MembershipStatus membership) {
+        boolean isNone = membership.content().stage() == Stage.NONE;
+        return switch (membership.formation()) {
+            case ClusterFormation.Refuse no -> new Explanation(no.finding(), 0);
+            case ClusterFormation.Waiting waiting when isNone ->
+                    new Explanation(waiting.finding(), waiting.isBrief() ? ADDING_MILLIS : 0);
+            case ClusterFormation.AwaitStability awaitStability when isNone ->
+                    new Explanation(awaitStability.finding(), 0);
+            case ClusterFormation.Found _ when isNone ->
+                    soon(ADDING_MILLIS, new Phrase("this node founds the cluster", "本节点正在建立集群"));
+            case ClusterFormation.Join join when isNone ->
+                    soon(
+                            ADDING_MILLIS,
+                            new Phrase("this node joins the cluster {id}", "本节点正在加入集群 {id}")
+                                    .with(join.cluster()));
+            case ClusterFormation.Waiting _,
+                    ClusterFormation.AwaitStability _,
+                    ClusterFormation.Found _,
+                    ClusterFormation.Join _ ->
+                    membership
+                                    .observation()
+                                    .own()
+                                    .voters()
+                                    .contains(membership.observation().self().id())
+                            ? ofMember(membership)
+                            : ofNonVoter(membership);
+        };
+    }
+
+    private static Explanation soon(long holdMillis, Phrase step) {
+        return new Explanation(FindingKind.LEADER_EXPECTED.at(PLACE, step), holdMillis);
+    }
+
+    /** A member that starts does not know the voters until it has opened its log. */
+    private static Explanation ofNonVoter(MembershipStatus membership) {
+        boolean isStarting =
+                membership.content().stage() == Stage.MEMBER
+                        && membership.observation().own().voters().isEmpty();
+        return isStarting
+                ? soon(untilAdded(membership), new Phrase("this node is starting", "本节点正在启动"))
+                : new Explanation(notAdded(membership), untilAdded(membership));
+    }
+
+    private static Finding notAdded(MembershipStatus membership) {
+        String cluster = membership.content().cluster().orElse("");
+        List<SeedStatus> members =
+                membership.observation().seeds().stream()
+                        .filter(
+                                seed ->
+                                        seed.report()
+                                                .filter(
+                                                        report ->
+                                                                seed.id()
+                                                                        .filter(
+                                                                                report.voters()
+                                                                                        ::contains)
+                                                                        .isPresent())
+                                                .isPresent())
+                        .toList();
+        boolean isLed =
+                members.stream()
+                        .flatMap(seed -> seed.report().flatMap(NodeReport::status).stream())
+                        .anyMatch(
+                                status ->
+                                        status.leader().isPresent()
+                                                || status.role() == RaftRole.LEADER);
+        return members.isEmpty() || isLed
+                ? FindingKind.NOT_ADDED.at(
+                        PLACE,
+                        detailed(Phrase.of(cluster), membership, leaders(membership)),
+                        membership.observation().ownAddress())
+                : FindingKind.NOBODY_ADDS.at(PLACE, cluster, members.getFirst().seed().address());
+    }
+
+    private static Explanation ofMember(MembershipStatus membership) {
+        ClusterObservation observation = membership.observation();
+        List<NodeId> voters = observation.own().voters();
+        List<NodeId> missing =
+                voters.stream().filter(voter -> !observation.reaches(voter)).toList();
+        int here = voters.size() - missing.size();
+        int needed = voters.size() / 2 + 1;
+        Phrase count = COUNT.with(here, voters.size(), needed);
+        if (here < needed) {
+            long away = missing.stream().filter(node -> !isEmptied(membership, node)).count();
+            return new Explanation(
+                    here + away < needed
+                            ? FindingKind.MAJORITY_WIPED.at(
+                                    PLACE, describe(membership, missing), count)
+                            : noMajority(membership, missing, count),
+                    0);
+        }
+        List<NodeId> unreachedLeaders = leaders(membership);
+        if (!unreachedLeaders.isEmpty()) {
+            return new Explanation(
+                    FindingKind.LEADER_UNREACHED.at(
+                            PLACE, describe(membership, unreachedLeaders), count),
+                    ELECTION_MILLIS);
+        }
+        List<NodeAddress> starting =
+                observation.seeds().stream()
+                        .filter(
+                                seed ->
+                                        seed.reached()
+                                                && seed.id().filter(voters::contains).isPresent())
+                        .filter(seed -> seed.report().flatMap(NodeReport::status).isEmpty())
+                        .map(seed -> seed.seed().address())
+                        .toList();
+        Phrase step =
+                here - starting.size() < needed
+                        ? new Phrase("{nodes} is starting", "{nodes} 正在启动")
+                                .with(Phrase.list(starting))
+                        : ELECTION;
+        return soon(
+                missing.isEmpty() && starting.isEmpty() ? HANDOVER_MILLIS : ELECTION_MILLIS,
+                Phrase.clauses(List.of(detailed(step, membership, missing), count)));
+    }
+
+    private static Finding noMajority(
+            MembershipStatus membership, List<NodeId> missing, Phrase count) {
+        Phrase names = describe(membership, missing);
+        return new ClusterFindings(membership.observation())
+                .specialRemedies(
+                        missing.stream()
+                                .flatMap(node -> findStatus(membership, node).stream())
+                                .toList())
+                .map(remedies -> FindingKind.MAJORITY_BLOCKED.at(PLACE, names, count, remedies))
+                .orElseGet(() -> FindingKind.NO_MAJORITY.at(PLACE, names, count));
+    }
+
+    /**
+     * Returns how long to hold writes on a node that is not a member yet. Without a reachable
+     * leader no node can add it; if no member lists it, it may never be added.
+     */
+    private static long untilAdded(MembershipStatus membership) {
+        List<NodeReport> members =
+                membership.observation().seeds().stream()
+                        .filter(SeedStatus::reached)
+                        .filter(seed -> seed.cluster().equals(membership.content().cluster()))
+                        .flatMap(seed -> seed.report().stream())
+                        .toList();
+        boolean isLed =
+                members.stream()
+                        .flatMap(report -> report.status().stream())
+                        .anyMatch(status -> status.role() == RaftRole.LEADER);
+        NodeAddress own = membership.observation().ownAddress();
+        boolean isListed = members.stream().anyMatch(one -> one.seeds().find(own).isPresent());
+        if (!isLed) {
+            return 0;
+        }
+        return isListed ? ADDING_MILLIS : ELECTION_MILLIS;
+    }
+
+    /** Returns the leaders that other nodes report and that this node cannot reach. */
+    private static List<NodeId> leaders(MembershipStatus membership) {
+        return membership.observation().seeds().stream()
+                .flatMap(seed -> seed.report().stream())
+                .flatMap(report -> report.status().stream())
+                .filter(status -> status.role() != RaftRole.LEADER)
+                .map(RaftStatus::leader)
+                .flatMap(Optional::stream)
+                .distinct()
+                .filter(leader -> !membership.observation().reaches(leader))
+                .toList();
+    }
+
+    /** Adds what is known of these nodes, if there are any. */
+    private static Phrase detailed(Phrase text, MembershipStatus membership, List<NodeId> nodes) {
+        return nodes.isEmpty() ? text : DETAILED.with(text, describe(membership, nodes));
+    }
+
+    private static Phrase describe(MembershipStatus membership, List<NodeId> nodes) {
+        return Phrase.list(nodes.stream().map(node -> describe(membership, node)).toList());
+    }
+
+    /**
+     * Returns whether another node now runs at the member's address, which happens when a member
+     * restarts with an empty data folder.
+     */
+    private static boolean isEmptied(MembershipStatus membership, NodeId node) {
+        return findStatus(membership, node).filter(s -> s.reached() && !s.isOf(node)).isPresent();
+    }
+
+    private static Optional<SeedStatus> findStatus(MembershipStatus membership, NodeId node) {
+        NodeAddress known = membership.content().known().get(node);
+        return membership
+                .observation()
+                .findNode(node)
+                .or(
+                        () ->
+                                membership.observation().seeds().stream()
+                                        .filter(s -> s.seed().address().equals(known))
+                                        .findFirst());
+    }
+
+    private static Phrase describe(MembershipStatus membership, NodeId node) {
+        Optional<SeedStatus> found = findStatus(membership, node);
+        if (found.isEmpty()) {
+            NodeAddress known = membership.content().known().get(node);
+            return new Phrase("{node} not reached", "{node} 无法连接")
+                    .with(
+                            known != null
+                                    ? known
+                                    : new Phrase("a member at an unknown address", "地址未知的成员"));
+        }
+        SeedStatus seed = found.get();
+        return isEmptied(membership, node)
+                ? new Phrase("{node} has restarted with an empty data folder", "{node} 重启后数据目录为空")
+                        .with(seed.seed())
+                : new Phrase(
+                                "{node} not reached for {time} s ({reason})",
+                                "{node} 已 {time} 秒无法连接（{reason}）")
+                        .with(
+                                seed.seed(),
+                                (membership.nowMillis() - seed.sinceMillis()) / 1000,
+                                seed.problem().phrase());
+    }
+}

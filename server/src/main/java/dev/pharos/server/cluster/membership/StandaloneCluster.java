@@ -1,0 +1,61 @@
+package dev.pharos.server.cluster.membership;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.FormationControl;
+import dev.pharos.server.spi.cluster.PeerLiveness;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Cluster status of a standalone node, which is its own leader. */
+public final class StandaloneCluster implements ClusterView, FormationControl {
+    /** Offset that a cluster node would use for its peer port. */
+    private static final int PEER_PORT_OFFSET = -1000;
+
+    private static final NodeId NAMELESS = new NodeId("none");
+
+    private final NodeAddress address;
+    private final int grpcPort;
+    private final Supplier<Optional<RaftStatus>> status;
+
+    /**
+     * Creates the view.
+     *
+     * @param address where the node serves HTTP
+     * @param status its Raft status in a group of one; absent before the group exists
+     */
+    public StandaloneCluster(
+            NodeAddress address, int grpcPort, Supplier<Optional<RaftStatus>> status) {
+        this.address = address;
+        this.grpcPort = grpcPort;
+        this.status = status;
+    }
+
+    @Override
+    public Cluster now() {
+        Optional<RaftStatus> now = status.get();
+        NodeId self = now.flatMap(RaftStatus::leader).orElse(NAMELESS);
+        Node node =
+                new Node(
+                        address,
+                        Optional.of(self),
+                        grpcPort,
+                        address.port() + PEER_PORT_OFFSET,
+                        PeerLiveness.UP,
+                        Duration.ZERO,
+                        "",
+                        now);
+        return new Cluster(self, true, Optional.empty(), List.of(node), Optional.empty());
+    }
+
+    @Override
+    public void formWithout(String nodes) {
+        throw new FaultException(
+                new Fault.Unavailable("this node runs standalone", "start it in cluster mode"));
+    }
+}

@@ -1,0 +1,235 @@
+package dev.pharos.server.cluster.membership;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.cluster.report.NodeTrouble;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.Readiness;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.MemberHealth;
+import dev.pharos.server.spi.cluster.RaftControl;
+import dev.pharos.server.spi.cluster.RaftRole;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the trouble of this node from harming the cluster and its clients. It reports the trouble
+ * to all nodes, hands the lead over if the disk is unfit, and makes the node not ready while
+ * another one can serve its clients. Trouble that all nodes share, such as a database that is down,
+ * leaves them ready. A drain, and the removal from the cluster, count as trouble too.
+ *
+ * <p>Thread: checks run as tasks, one at a time; all methods from any.
+ */
+public final class TroubleHandler implements Readiness, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
+    private static final Duration INTERVAL = Duration.ofMillis(250);
+
+    /** Checks in which other nodes notice and report a trouble that they share. */
+    private static final int SHARED_CHECKS = 12;
+
+    /** Pause between two attempts to hand over, each of which holds writes for a moment. */
+    private static final long HANDOVER_PAUSE_MILLIS = 2_000;
+
+    private final NodeRuntime runtime;
+    private final ClusterView view;
+    private final ClusterMembership membership;
+    private final Sources sources;
+    private int troubledChecks;
+
+    private int irreplaceableChecks;
+    private volatile Optional<Fault> drain = Optional.empty();
+    private long nextHandoverMillis = Long.MIN_VALUE;
+    private volatile Optional<Fault> unreadyReason = Optional.empty();
+    private volatile boolean closed;
+
+    /**
+     * Parts of the node that can be in trouble.
+     *
+     * @param refusal why the log or the database refuses writes on this node
+     */
+    public record Sources(
+            Supplier<Optional<Fault>> refusal, MemberHealth member, RaftControl raft) {}
+
+    private TroubleHandler(NodeRuntime runtime, ClusterMembership membership, Sources sources) {
+        this.runtime = runtime;
+        this.view = membership.view();
+        this.membership = membership;
+        this.sources = sources;
+    }
+
+    /** Starts the checks. */
+    public static TroubleHandler start(
+            NodeRuntime runtime, ClusterMembership membership, Sources sources) {
+        var handler = new TroubleHandler(runtime, membership, sources);
+        runtime.tasks().execute(handler::check);
+        return handler;
+    }
+
+    @Override
+    public Optional<Fault> unreadyReason() {
+        return removedReason().or(membership::storeMismatch).or(() -> unreadyReason);
+    }
+
+    @Override
+    public Optional<Fault> outageReason() {
+        if (!isLogUnfit(sources.member.diskTrouble())) {
+            return Optional.empty();
+        }
+        return unreadyReason().filter(reason -> !drain.equals(Optional.of(reason)));
+    }
+
+    @Override
+    public Optional<Fault> removedReason() {
+        return membership.removedReason();
+    }
+
+    /** Starts a drain; see {@link Maintenance#drain}. */
+    void drain() {
+        if (drain.isPresent()) {
+            return;
+        }
+        ClusterView.Cluster cluster = view.now();
+        if (cluster.findAnswering().isEmpty() && removedReason().isEmpty()) {
+            String others =
+                    cluster.nodes().stream()
+                            .filter(node -> !node.equals(cluster.ownNode()))
+                            .map(
+                                    node ->
+                                            "; "
+                                                    + node.address()
+                                                    + ": "
+                                                    + (node.problem().isEmpty()
+                                                            ? "it has no leader"
+                                                            : node.problem()))
+                            .collect(Collectors.joining());
+            throw new FaultException(
+                    new Fault.Unavailable(
+                            "not drained, as no other node can serve the clients" + others,
+                            "bring another node back, or end its trouble, first"));
+        }
+        LOG.info("draining");
+        Findings.Finding finding = FindingKind.NODE_DRAINING.at(cluster.ownNode().address());
+        drain = Optional.of(new Fault.Unavailable(finding.cause(), finding.remedy()));
+    }
+
+    void undoDrain() {
+        drain = Optional.empty();
+    }
+
+    private void check() {
+        if (closed) {
+            return;
+        }
+        Optional<Fault> disk = sources.member.diskTrouble();
+        Optional<Fault> outage =
+                sources.refusal.get().or(sources.member::lag).or(sources.member::isolation);
+        Optional<Fault> drained = drain;
+        membership.reportTrouble(trouble(outage, disk, drained));
+        // The leader finishes change requests and sends webhooks, which needs the right store.
+        disk.or(membership::storeMismatch)
+                .or(() -> drained)
+                .ifPresent(fault -> handOver(fault, disk.isPresent()));
+        boolean isReplaceable = (outage.isPresent() || drained.isPresent()) && isReplaceable();
+        // Counted from when another node can serve, as a shared outage ends sooner for some nodes.
+        troubledChecks =
+                outage.isPresent() && isReplaceable && isOutageKnownToBeOwn()
+                        ? troubledChecks + 1
+                        : 0;
+        // A drain outlasts an election, during which no node seems able to serve.
+        irreplaceableChecks = drained.isPresent() && !isReplaceable ? irreplaceableChecks + 1 : 0;
+        setUnreadyReason(
+                outage.filter(_ -> troubledChecks >= SHARED_CHECKS)
+                        .or(() -> drained.filter(_ -> irreplaceableChecks < SHARED_CHECKS)));
+        runtime.after(INTERVAL, runtime.tasks(), this::check);
+    }
+
+    private NodeTrouble trouble(
+            Optional<Fault> outage, Optional<Fault> disk, Optional<Fault> drained) {
+        Optional<Fault> reason = removedReason().or(() -> outage).or(() -> disk);
+        if (reason.isEmpty()) {
+            return drained.map(fault -> new NodeTrouble(NodeTrouble.Kind.DRAIN, fault.message()))
+                    .orElse(NodeTrouble.NONE);
+        }
+        return new NodeTrouble(
+                isLogUnfit(disk) ? NodeTrouble.Kind.LOG : NodeTrouble.Kind.STORE,
+                reason.get().message());
+    }
+
+    private boolean isLogUnfit(Optional<Fault> disk) {
+        return disk.or(this::removedReason)
+                .or(sources.member::lag)
+                .or(sources.member::isolation)
+                .isPresent();
+    }
+
+    /**
+     * A node that waits to be added stays ready: a name that lists ready nodes only would hide it.
+     */
+    private boolean isReplaceable() {
+        ClusterView.Cluster cluster = view.now();
+        RaftRole role =
+                cluster.ownNode().status().map(ClusterView.RaftStatus::role).orElse(RaftRole.NONE);
+        return (role != RaftRole.NONE || drain.isPresent()) && cluster.findAnswering().isPresent();
+    }
+
+    /** A node of an earlier release reports no trouble, even if it has the same outage. */
+    private boolean isOutageKnownToBeOwn() {
+        return view.now()
+                .findAnswering()
+                .flatMap(ClusterView.Node::id)
+                .flatMap(membership::troubleOf)
+                .isPresent();
+    }
+
+    private void setUnreadyReason(Optional<Fault> now) {
+        if (now.isPresent() && unreadyReason.isEmpty()) {
+            LOG.warn("not ready, clients are sent to other nodes: {}", now.get().message());
+        } else if (now.isEmpty() && unreadyReason.isPresent()) {
+            LOG.info("ready again");
+        }
+        unreadyReason = now;
+    }
+
+    private void handOver(Fault trouble, boolean isDiskUnfit) {
+        ClusterView.Cluster cluster = view.now();
+        if (!cluster.isLeading() || runtime.steadyMillis() < nextHandoverMillis) {
+            return;
+        }
+        Optional<ClusterView.Node> successor =
+                cluster.findSuccessor().or(() -> findWorkingLog(cluster).filter(_ -> isDiskUnfit));
+        if (successor.isEmpty()) {
+            return;
+        }
+        nextHandoverMillis = runtime.steadyMillis() + HANDOVER_PAUSE_MILLIS;
+        LOG.warn("handing the lead to node={}: {}", successor.get().address(), trouble.message());
+        var _ = sources.raft.transferLeadership(successor.get().id().orElseThrow());
+    }
+
+    /** Finds a follower that is drained or lacks its database, but could write the log. */
+    private Optional<ClusterView.Node> findWorkingLog(ClusterView.Cluster cluster) {
+        return cluster.nodes().stream()
+                .filter(
+                        node ->
+                                node.status()
+                                        .filter(now -> now.role() == RaftRole.FOLLOWER)
+                                        .isPresent())
+                .filter(
+                        node ->
+                                node.id()
+                                        .flatMap(membership::troubleOf)
+                                        .filter(trouble -> trouble.kind() != NodeTrouble.Kind.LOG)
+                                        .isPresent())
+                .findFirst();
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

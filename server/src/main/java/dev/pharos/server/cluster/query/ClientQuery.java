@@ -1,0 +1,357 @@
+package dev.pharos.server.cluster.query;
+
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.server.cluster.codec.ByteReader;
+import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.ConfigFields;
+import dev.pharos.server.cluster.codec.NamingFields;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.client.ClientDirectory;
+import dev.pharos.server.spi.client.ClientDirectory.ClientInterests;
+import dev.pharos.server.spi.client.ClientDirectory.Listener;
+import dev.pharos.server.spi.client.ClientDirectory.ListeningClient;
+import dev.pharos.server.spi.client.ClientDirectory.NodeLoad;
+import dev.pharos.server.spi.client.ClientDirectory.NodeResources;
+import dev.pharos.server.spi.client.ClientDirectory.Program;
+import dev.pharos.server.spi.client.ClientDirectory.PushReport;
+import dev.pharos.server.spi.client.ClientDirectory.PushSample;
+import dev.pharos.server.spi.client.ClientDirectory.Relocation;
+import dev.pharos.server.spi.client.ClientDirectory.SubscribedClient;
+import dev.pharos.server.spi.client.ClientDirectory.Usage;
+import dev.pharos.server.spi.client.Subscriber;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * Query about clients that one node sends to another, with its binary format.
+ *
+ * @param number identifies the query on the wire, and must never be reused for another one
+ * @param subject format of the subject of the query
+ * @param answer format of the answer
+ * @param run runs the query on the clients of a node
+ */
+record ClientQuery<Q, A>(
+        int number,
+        Format<Q> subject,
+        Format<A> answer,
+        BiFunction<ClientDirectory, Q, CompletionStage<A>> run) {
+    private static final Format<String> TEXT = new Format<>(ByteWriter::text, ByteReader::text);
+
+    static final ClientQuery<ServiceName, List<SubscribedClient>> SUBSCRIBERS =
+            new ClientQuery<>(
+                    1,
+                    new Format<ServiceName>(NamingFields::name, NamingFields::name),
+                    each(new Format<SubscribedClient>(ClientQuery::write, ClientQuery::subscribed)),
+                    ClientDirectory::subscribers);
+
+    static final ClientQuery<ConfigKey, Map<String, String>> LISTENERS =
+            new ClientQuery<>(
+                    2,
+                    new Format<ConfigKey>(ConfigFields::key, ConfigFields::key),
+                    new Format<Map<String, String>>(ByteWriter::texts, ByteReader::texts),
+                    ClientDirectory::listeners);
+
+    static final ClientQuery<String, Map<ConfigKey, String>> LISTENED =
+            new ClientQuery<>(
+                    3,
+                    TEXT,
+                    new Format<Map<ConfigKey, String>>(ClientQuery::write, ClientQuery::listened),
+                    ClientDirectory::listenedFrom);
+
+    /** Has no subject: the text is empty. */
+    static final ClientQuery<String, List<NodeLoad>> LOADS =
+            new ClientQuery<>(
+                    4,
+                    TEXT,
+                    each(new Format<NodeLoad>(ClientQuery::write, ClientQuery::load)),
+                    (clients, _) -> clients.loads());
+
+    /** Has no subject either. Nodes of version 0.1 do not know it. */
+    static final ClientQuery<String, List<NodeResources>> RESOURCES =
+            new ClientQuery<>(
+                    5,
+                    TEXT,
+                    each(new Format<NodeResources>(ClientQuery::write, ClientQuery::resources)),
+                    (clients, _) -> clients.resources());
+
+    /** Asked by earlier builds of the console, which listed the addresses of clients. */
+    static final ClientQuery<String, List<String>> ADDRESSES =
+            new ClientQuery<>(
+                    7,
+                    TEXT,
+                    each(TEXT),
+                    (clients, search) ->
+                            clients.programs(search)
+                                    .thenApply(
+                                            all ->
+                                                    all.stream()
+                                                            .map(Program::ip)
+                                                            .distinct()
+                                                            .toList()));
+
+    /** Nodes of version 0.3 do not know it, and are asked {@link #PROGRAMS_OF_0_3} instead. */
+    static final ClientQuery<String, List<Program>> PROGRAMS =
+            new ClientQuery<>(
+                    14,
+                    TEXT,
+                    each(
+                            new Format<Program>(
+                                    (out, program) -> {
+                                        out.text(program.ip());
+                                        out.text(program.app());
+                                        out.text(program.connection());
+                                    },
+                                    in -> new Program(in.text(), in.text(), in.text()))),
+                    ClientDirectory::programs);
+
+    /** Like {@link #RESOURCES}, nodes of version 0.1 do not know it, nor the next one. */
+    static final ClientQuery<String, List<Program>> PROGRAMS_OF_0_3 =
+            new ClientQuery<>(
+                    10,
+                    TEXT,
+                    each(
+                            new Format<Program>(
+                                    (out, program) -> {
+                                        out.text(program.ip());
+                                        out.text(program.app());
+                                    },
+                                    in -> new Program(in.text(), in.text()))),
+                    ClientDirectory::programs);
+
+    static final ClientQuery<List<String>, List<ClientInterests>> INTERESTS =
+            new ClientQuery<>(
+                    8,
+                    each(TEXT),
+                    each(new Format<ClientInterests>(ClientQuery::write, ClientQuery::interests)),
+                    ClientDirectory::interests);
+
+    /** Like {@link #RESOURCES}, nodes of version 0.1 do not know it, nor the next one. */
+    static final ClientQuery<ConfigKey, List<ListeningClient>> LISTENING =
+            new ClientQuery<>(
+                    11,
+                    new Format<ConfigKey>(ConfigFields::key, ConfigFields::key),
+                    each(
+                            new Format<ListeningClient>(
+                                    (out, one) -> {
+                                        write(out, one.client());
+                                        out.text(one.md5());
+                                    },
+                                    in -> new ListeningClient(subscriber(in), in.text()))),
+                    ClientDirectory::listeningClients);
+
+    static final ClientQuery<String, List<PushReport>> PUSHES =
+            new ClientQuery<>(
+                    12,
+                    TEXT,
+                    each(new Format<PushReport>(ClientQuery::write, ClientQuery::pushes)),
+                    (clients, _) -> clients.pushes());
+
+    /** Moves clients. Like {@link #RESOURCES}, nodes of version 0.1 do not know it. */
+    static final ClientQuery<List<Relocation>, Integer> RELOCATE =
+            new ClientQuery<>(
+                    9,
+                    each(new Format<Relocation>(ClientQuery::write, ClientQuery::relocation)),
+                    new Format<Integer>(ByteWriter::int32, ByteReader::int32),
+                    ClientDirectory::relocate);
+
+    /** Nodes of version 0.2 do not know it. */
+    static final ClientQuery<List<ConfigKey>, List<Listener>> ALL_LISTENERS =
+            new ClientQuery<>(
+                    13,
+                    each(new Format<ConfigKey>(ConfigFields::key, ConfigFields::key)),
+                    each(new Format<Listener>(ClientQuery::write, ClientQuery::listener)),
+                    (clients, keys) -> clients.allListeners(keys).thenApply(ClientQuery::own));
+
+    static final List<ClientQuery<?, ?>> ALL =
+            List.of(
+                    ALL_LISTENERS,
+                    SUBSCRIBERS,
+                    LISTENERS,
+                    LISTENED,
+                    LOADS,
+                    RESOURCES,
+                    ADDRESSES,
+                    PROGRAMS,
+                    PROGRAMS_OF_0_3,
+                    LISTENING,
+                    PUSHES,
+                    INTERESTS,
+                    RELOCATE);
+
+    /** Binary format of a value. */
+    record Format<T>(BiConsumer<ByteWriter, T> write, Function<ByteReader, T> read) {}
+
+    private static <T> Format<List<T>> each(Format<T> one) {
+        return new Format<>((out, all) -> out.each(all, one.write), in -> in.each(one.read));
+    }
+
+    /** Encodes the query as a message. */
+    byte[] message(Q value) {
+        ByteWriter out = new ByteWriter();
+        out.int8(number);
+        subject.write.accept(out, value);
+        return out.toBytes();
+    }
+
+    /**
+     * Answers a query from the clients of this node. The number has been read from the message
+     * already.
+     */
+    CompletionStage<byte[]> answer(ByteReader message, ClientDirectory here) {
+        return run.apply(here, subject.read.apply(message))
+                .thenApply(
+                        result -> {
+                            ByteWriter out = new ByteWriter();
+                            answer.write.accept(out, result);
+                            return out.toBytes();
+                        });
+    }
+
+    private static void write(ByteWriter out, SubscribedClient one) {
+        write(out, one.client());
+        out.text(one.clusters());
+    }
+
+    private static void write(ByteWriter out, Subscriber client) {
+        out.text(client.id());
+        out.text(client.ip());
+        out.int32(client.port());
+        out.text(client.agent());
+        out.text(client.app());
+    }
+
+    private static void write(ByteWriter out, ClientInterests interests) {
+        write(out, interests.client());
+        out.each(interests.services(), NamingFields::name);
+        write(out, interests.configs());
+    }
+
+    private static ClientInterests interests(ByteReader in) {
+        return new ClientInterests(subscriber(in), in.each(NamingFields::name), listened(in));
+    }
+
+    private static void write(ByteWriter out, Listener listener) {
+        ConfigFields.key(out, listener.key());
+        write(out, listener.client());
+        out.text(listener.md5());
+        out.text(listener.presence().name());
+    }
+
+    private static List<Listener> own(ClientDirectory.Listeners here) {
+        return here.byNode().stream()
+                .findFirst()
+                .orElseThrow(
+                        () ->
+                                new IllegalStateException(
+                                        "too many polls were answered to know all listeners"));
+    }
+
+    private static Listener listener(ByteReader in) {
+        return new Listener(
+                ConfigFields.key(in),
+                subscriber(in),
+                in.text(),
+                in.constant(Listener.Presence.class));
+    }
+
+    private static Subscriber subscriber(ByteReader in) {
+        return new Subscriber(in.text(), in.text(), in.int32(), in.text(), in.text());
+    }
+
+    private static SubscribedClient subscribed(ByteReader in) {
+        return new SubscribedClient(subscriber(in), in.text());
+    }
+
+    private static void write(ByteWriter out, Map<ConfigKey, String> listened) {
+        out.each(
+                listened.entrySet(),
+                (o, one) -> {
+                    ConfigFields.key(o, one.getKey());
+                    o.text(one.getValue());
+                });
+    }
+
+    private static Map<ConfigKey, String> listened(ByteReader in) {
+        Map<ConfigKey, String> listened = new TreeMap<>();
+        in.each(i -> Map.entry(ConfigFields.key(i), i.text()))
+                .forEach(one -> listened.put(one.getKey(), one.getValue()));
+        return listened;
+    }
+
+    private static void write(ByteWriter out, Relocation relocation) {
+        write(out, relocation.from());
+        write(out, relocation.to());
+        out.int32(relocation.clients());
+    }
+
+    private static Relocation relocation(ByteReader in) {
+        return new Relocation(address(in), address(in), in.int32());
+    }
+
+    private static void write(ByteWriter out, NodeAddress address) {
+        out.text(address.host());
+        out.int32(address.port());
+    }
+
+    private static NodeAddress address(ByteReader in) {
+        return new NodeAddress(in.text(), in.int32());
+    }
+
+    private static void write(ByteWriter out, NodeLoad load) {
+        write(out, load.node());
+        out.int32(load.connections());
+        out.int32(load.clients());
+        out.float64(load.load());
+        out.float64(load.cpu());
+    }
+
+    private static NodeLoad load(ByteReader in) {
+        return new NodeLoad(address(in), in.int32(), in.int32(), in.float64(), in.float64());
+    }
+
+    private static void write(ByteWriter out, PushReport report) {
+        out.each(
+                report.samples(),
+                (o, sample) -> {
+                    o.int64(sample.atMillis());
+                    o.float64(sample.perSecond());
+                    o.int64(sample.missing());
+                });
+        out.each(report.slow(), ClientQuery::write);
+    }
+
+    private static PushReport pushes(ByteReader in) {
+        return new PushReport(
+                in.each(i -> new PushSample(i.int64(), i.float64(), i.int64())),
+                in.each(ClientQuery::subscriber));
+    }
+
+    private static void write(ByteWriter out, NodeResources resources) {
+        write(out, resources.node());
+        out.text(resources.version());
+        out.int64(resources.uptime().toMillis());
+        write(out, resources.memory());
+        write(out, resources.disk());
+    }
+
+    private static void write(ByteWriter out, Usage usage) {
+        out.int64(usage.used());
+        out.int64(usage.total());
+    }
+
+    private static NodeResources resources(ByteReader in) {
+        return new NodeResources(
+                address(in),
+                in.text(),
+                Duration.ofMillis(in.int64()),
+                new Usage(in.int64(), in.int64()),
+                new Usage(in.int64(), in.int64()));
+    }
+}

@@ -1,0 +1,5 @@
+/** Asks other nodes about their clients and instances. */
+@NullMarked
+package dev.pharos.server.cluster.query;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-package dev.pharos.server.cluster.raft;
-
-import dev.pharos.core.model.NodeId;
-
-/** Leading node and its term. */
-public record LeaderTerm(NodeId id, long term) {}

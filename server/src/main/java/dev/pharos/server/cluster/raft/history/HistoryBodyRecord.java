@@ -1,0 +1,55 @@
+package dev.pharos.server.cluster.raft.history;
+
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.server.cluster.codec.HistoryBodyCodec;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+
+/**
+ * Record with the body of one history row: CRC32C of all that follows (4 bytes), length of the body
+ * (4), number of the row (8), body; big-endian.
+ */
+record HistoryBodyRecord(HistoryRow row, ByteBuffer bytes) {
+    static final int FRAME_BYTES = 16;
+    private static final int CHECKSUM_BYTES = 4;
+
+    static HistoryBodyRecord of(HistoryRow.RowWithBody withBody) {
+        return new HistoryBodyRecord(
+                withBody.row(), encode(withBody.row().number(), withBody.body()));
+    }
+
+    static ByteBuffer encode(long number, HistoryRow.Body of) {
+        byte[] body = HistoryBodyCodec.encode(of);
+        ByteBuffer bytes = ByteBuffer.allocate(FRAME_BYTES + body.length);
+        bytes.putInt(0).putInt(body.length).putLong(number).put(body).flip();
+        return bytes.putInt(0, checksum(bytes));
+    }
+
+    int size() {
+        return bytes.limit();
+    }
+
+    /** Returns the length of the body, which is in the record's first bytes. */
+    static int length(ByteBuffer frame) {
+        return frame.getInt(CHECKSUM_BYTES);
+    }
+
+    /**
+     * Decodes the body of a complete record.
+     *
+     * @throws IOException if the record is damaged, or is that of another row
+     */
+    static HistoryRow.Body decode(ByteBuffer record, long number) throws IOException {
+        if (record.getInt(0) != checksum(record) || record.getLong(2 * CHECKSUM_BYTES) != number) {
+            throw new IOException("its checksum or row number does not match");
+        }
+        return HistoryBodyCodec.decode(record.slice(FRAME_BYTES, record.limit() - FRAME_BYTES));
+    }
+
+    private static int checksum(ByteBuffer record) {
+        CRC32C crc = new CRC32C();
+        crc.update(record.slice(CHECKSUM_BYTES, record.limit() - CHECKSUM_BYTES));
+        return (int) crc.getValue();
+    }
+}

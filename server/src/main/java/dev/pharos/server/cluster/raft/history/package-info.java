@@ -1,0 +1,5 @@
+/** Files that store the contents of former versions of configurations. */
+@NullMarked
+package dev.pharos.server.cluster.raft.history;
+
+import org.jspecify.annotations.NullMarked;

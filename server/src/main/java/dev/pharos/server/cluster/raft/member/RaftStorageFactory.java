@@ -1,0 +1,72 @@
+package dev.pharos.server.cluster.raft.member;
+
+import com.alipay.sofa.jraft.JRaftServiceFactory;
+import com.alipay.sofa.jraft.entity.codec.LogEntryCodecFactory;
+import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
+import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.storage.LogStorage;
+import com.alipay.sofa.jraft.storage.RaftMetaStorage;
+import com.alipay.sofa.jraft.storage.SnapshotStorage;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import dev.pharos.server.cluster.raft.snapshot.DurableSnapshotStorage;
+import dev.pharos.server.cluster.raft.storage.VoteStorage;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the Raft library our storages of the log and the votes, and its own storage of snapshots
+ * with some changes.
+ */
+final class RaftStorageFactory implements JRaftServiceFactory {
+    private final LogStorage log;
+    private final VoteStorage votes;
+    private volatile @Nullable SnapshotStorage snapshots;
+
+    RaftStorageFactory(LogStorage log, VoteStorage votes) {
+        this.log = log;
+        this.votes = votes;
+    }
+
+    /** Opens the newest snapshot, which stays until the reader is closed. */
+    SnapshotReader newestSnapshot() throws IOException {
+        SnapshotStorage storage = snapshots;
+        SnapshotReader reader = storage == null ? null : storage.open();
+        if (reader == null) {
+            throw new IOException("there is no snapshot");
+        }
+        return reader;
+    }
+
+    VoteStorage votes() {
+        return votes;
+    }
+
+    @Override
+    public LogStorage createLogStorage(String uri, RaftOptions options) {
+        return log;
+    }
+
+    @Override
+    public SnapshotStorage createSnapshotStorage(NodeOptions options) {
+        DurableSnapshotStorage storage =
+                new DurableSnapshotStorage(
+                        Path.of(options.getSnapshotUri()),
+                        options.getRaftOptions(),
+                        Path.of(options.getLogUri()),
+                        log::getFirstLogIndex);
+        snapshots = storage;
+        return storage;
+    }
+
+    @Override
+    public RaftMetaStorage createRaftMetaStorage(String uri, RaftOptions options) {
+        return votes;
+    }
+
+    @Override
+    public LogEntryCodecFactory createLogEntryCodecFactory() {
+        return LogEntryV2CodecFactory.getInstance();
+    }
+}

@@ -1,0 +1,5 @@
+/** Runs the Raft library's node, and tracks the leader. */
+@NullMarked
+package dev.pharos.server.cluster.raft.member;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,59 @@
+package dev.pharos.server.cluster.raft.proposal;
+
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Outcome;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.cluster.codec.CommandBatchCodec;
+import dev.pharos.server.cluster.codec.Subjects;
+import dev.pharos.server.spi.log.CommitHandler;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Command that a caller on this node wants committed, and the reply for that caller. */
+public final class Proposal<T extends Outcome> {
+    private final byte[] command;
+
+    private final CompletableFuture<T> reply = new CompletableFuture<>();
+    private volatile long sinceMillis;
+
+    /** Encodes the command on the caller's thread. */
+    public Proposal(Command<T> command, Subjects subjects) {
+        this.command = CommandBatchCodec.encode(command, subjects);
+    }
+
+    byte[] command() {
+        return command;
+    }
+
+    /** Sets when it began to wait to be sent. Unit: milliseconds of the steady clock. */
+    void waitsSince(long millis) {
+        sinceMillis = millis;
+    }
+
+    long sinceMillis() {
+        return sinceMillis;
+    }
+
+    public CompletionStage<T> reply() {
+        return reply;
+    }
+
+    public void refuse(Fault fault) {
+        reply.completeExceptionally(new FaultException(fault));
+    }
+
+    /** Completes the reply with the result of applying the command, which is committed. */
+    public void follow(CompletionStage<? extends Outcome> application) {
+        var _ =
+                CommitHandler.<T>typed(application)
+                        .whenComplete(
+                                (outcome, failure) -> {
+                                    if (failure == null) {
+                                        reply.complete(outcome);
+                                    } else {
+                                        reply.completeExceptionally(failure);
+                                    }
+                                });
+    }
+}

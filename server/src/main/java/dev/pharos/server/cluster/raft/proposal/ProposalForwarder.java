@@ -1,0 +1,107 @@
+package dev.pharos.server.cluster.raft.proposal;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.codec.CommandBatchCodec;
+import dev.pharos.server.cluster.codec.Subjects;
+import dev.pharos.server.cluster.raft.RaftLog;
+import dev.pharos.server.cluster.raft.member.LeaderTerm;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.spi.cluster.PeerLink;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * Sends entries to a leader on another node, and proposes those that other nodes send to this one.
+ * Format: a version in one byte, the term for which the entry is sent, the entry. The answer is a
+ * {@link ProposalResult}.
+ *
+ * <p>Limit: each node has few entries in flight, so few are here.
+ */
+public final class ProposalForwarder implements PeerLink.MessageHandler {
+    private static final int VERSION = 1;
+    private static final int HEAD_BYTES = 1 + Long.BYTES;
+
+    private final PeerLink link;
+    private final Executor loop;
+    private final RaftLog log;
+    private final Subjects subjects;
+
+    /** {@code log}: the log of this node, which appends entries while it leads. */
+    public ProposalForwarder(NodeRuntime runtime, PeerLink link, RaftLog log, Subjects subjects) {
+        this.subjects = subjects;
+        this.link = link;
+        this.loop = runtime.loop("forward");
+        this.log = log;
+    }
+
+    /**
+     * Answers other nodes from now on, and runs {@code changed} when one of them comes into reach
+     * or leaves it.
+     */
+    public void serve(Runnable changed) {
+        link.handle(PeerLink.Topic.FORWARD, this);
+        link.addListener((_, _) -> changed.run());
+    }
+
+    public void send(
+            ByteBuffer entry, LeaderTerm leader, Duration timeout, Consumer<ProposalResult> done) {
+        byte[] message =
+                ByteBuffer.allocate(HEAD_BYTES + entry.remaining())
+                        .put((byte) VERSION)
+                        .putLong(leader.term())
+                        .put(entry)
+                        .array();
+        var _ =
+                link.request(leader.id(), PeerLink.Topic.FORWARD, message, timeout)
+                        .handle((answer, failure) -> result(answer, failure))
+                        .thenAccept(done);
+    }
+
+    private static ProposalResult result(byte[] answer, Throwable failure) {
+        if (failure == null) {
+            return ProposalResult.decode(answer);
+        }
+        Throwable cause = StageFailures.cause(failure);
+        return new ProposalResult(
+                cause instanceof PeerLink.UnreachableException
+                        ? ProposalResult.Kind.NOT_LEADER
+                        : ProposalResult.Kind.UNKNOWN,
+                String.valueOf(cause.getMessage()));
+    }
+
+    @Override
+    public CompletionStage<byte[]> answer(NodeId from, byte[] message) {
+        CompletableFuture<byte[]> answer = new CompletableFuture<>();
+        loop.execute(() -> propose(message, result -> answer.complete(result.encode())));
+        return answer;
+    }
+
+    /**
+     * Proposes an entry of another node. It is decoded first, as an entry that cannot be decoded
+     * would stop every node.
+     */
+    private void propose(byte[] message, Consumer<ProposalResult> done) {
+        ByteBuffer bytes = ByteBuffer.wrap(message);
+        if (bytes.remaining() < HEAD_BYTES || bytes.get() != VERSION) {
+            done.accept(refused("the leader does not know this version of forwarded entries"));
+            return;
+        }
+        long term = bytes.getLong();
+        try {
+            var _ = CommandBatchCodec.batch(bytes, subjects);
+        } catch (RuntimeException e) { // any failure to decode what a peer has sent
+            done.accept(refused("the leader cannot read " + e.getMessage()));
+            return;
+        }
+        log.proposeForwarded(bytes.slice(), term, done);
+    }
+
+    private static ProposalResult refused(String reason) {
+        return new ProposalResult(ProposalResult.Kind.REFUSED, reason);
+    }
+}

@@ -1,0 +1,363 @@
+package dev.pharos.server.cluster.raft.proposal;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.server.cluster.codec.ProposalId;
+import dev.pharos.server.cluster.membership.NoLeaderReason;
+import dev.pharos.server.cluster.raft.member.LeaderTerm;
+import dev.pharos.server.cluster.raft.member.LeaderTracker;
+import dev.pharos.server.metrics.Histogram;
+import dev.pharos.server.spi.NodeRuntime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jctools.queues.MpscArrayQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Queue of proposed commands, and the log entries that carry them to the leader.
+ *
+ * <p>A write to a disk takes about as long for a thousand commands as for one. So only a few
+ * entries are in flight at a time, and commands that arrive meanwhile share the next one: a single
+ * caller never waits for others, and many callers share the cost of a write. This takes no thread:
+ * each caller that adds a command or completes an entry sends what can be sent, one caller at a
+ * time.
+ *
+ * <p>While there is no leader, unsent commands are held for a moment, as the next leader is often
+ * elected at once, and refused after that. If a leader is expected soon, as while a cluster forms,
+ * each command is held for a time of its own, which ends early when no leader is expected any more.
+ */
+public final class ProposalQueue {
+    /**
+     * Time for which unsent commands are held while there is no leader; the next one is often there
+     * by then.
+     */
+    static final long HOLD_MILLIS = 400;
+
+    /** Time without a leader after which callers no longer wait for entries that were sent. */
+    private static final long GIVE_UP_MILLIS = 1_500;
+
+    /** Pause before a failed attempt is repeated. */
+    static final Duration RETRY = Duration.ofMillis(20);
+
+    private static final int IN_FLIGHT_MAX = 2;
+    private static final int COMMANDS_MAX = 1 << 10;
+    private static final long ENTRY_BYTES = 1 << 20;
+    private static final Fault UNANSWERED =
+            new Fault.Unavailable("nothing is committed at the moment", "try again in a moment");
+
+    private final NodeRuntime runtime;
+    private final Limits limits;
+    private final WriteAvailability availability;
+    private final LeaderTracker leaderTracker;
+    private final ReadIndexBarrier barrier;
+    private final Sender sender;
+    private final Histogram batches;
+    private final long boot;
+    private final MpscArrayQueue<Proposal<?>> waiting;
+    private final AtomicLong waitingBytes = new AtomicLong();
+    private final AtomicInteger runs = new AtomicInteger();
+
+    /** Whether {@link #scheduleRun} has scheduled a call of {@link #run}. */
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+
+    private final Map<Long, ProposalBatch> awaited = new ConcurrentHashMap<>();
+    private volatile long appliedTerm;
+    private volatile boolean skipped;
+    private volatile CompletableFuture<Void> drained = new CompletableFuture<>();
+
+    /** Entries in flight. This field and those below are used only within {@link #run}. */
+    private final List<ProposalBatch> inFlight = new ArrayList<>();
+
+    private long made;
+    private long blockedSince = -1;
+
+    /** Sends entries to a leader on this node or another one. Must not block. */
+    public interface Sender {
+        /** Sends an entry; {@code done} receives the leader's answer. */
+        void send(ProposalBatch batch, LeaderTerm leader, Consumer<ProposalResult> done);
+    }
+
+    /**
+     * Limits of the queue.
+     *
+     * @param commands number of waiting commands
+     * @param bytes total size of the waiting commands
+     * @param size largest size of one command, so that an entry fits in a message between nodes
+     * @param timeout time after which a caller hears that the outcome of its command is unknown
+     */
+    public record Limits(int commands, long bytes, long size, Duration timeout) {}
+
+    /**
+     * Creates an empty queue.
+     *
+     * @param batches records the number of commands in each entry
+     */
+    public ProposalQueue(
+            NodeRuntime runtime,
+            Limits limits,
+            WriteAvailability availability,
+            LeaderTracker leaderTracker,
+            ReadIndexBarrier barrier,
+            Sender sender,
+            Histogram batches) {
+        this.runtime = runtime;
+        this.limits = limits;
+        this.availability = availability;
+        this.leaderTracker = leaderTracker;
+        this.barrier = barrier;
+        this.sender = sender;
+        this.batches = batches;
+        this.boot = runtime.random().nextLong() | 1; // 0 stands for no caller
+        this.waiting = new MpscArrayQueue<>(limits.commands());
+    }
+
+    /** Sends the proposal as soon as possible, or refuses it. Thread: any; never blocks. */
+    public void add(Proposal<?> proposal) {
+        int size = proposal.command().length;
+        if (size > limits.size()) {
+            proposal.refuse(new Fault.TooLarge("change", size, limits.size()));
+            return;
+        }
+        long bytes = waitingBytes.addAndGet(size);
+        if (bytes > limits.bytes() && bytes > size) { // a single command may exceed the limit
+            waitingBytes.addAndGet(-size);
+            proposal.refuse(new Fault.Busy("log (bytes)", limits.bytes()));
+            return;
+        }
+        proposal.waitsSince(runtime.steadyMillis());
+        if (!waiting.offerIfBelowThreshold(proposal, limits.commands())) {
+            waitingBytes.addAndGet(-size);
+            proposal.refuse(new Fault.Busy("log", limits.commands()));
+        } else {
+            run();
+        }
+    }
+
+    /**
+     * Returns the entry with this origin, which is about to be applied; empty if no caller of this
+     * node waits for it.
+     */
+    public Optional<ProposalBatch> arrived(ProposalId proposalId) {
+        return proposalId.boot() == boot
+                ? Optional.ofNullable(awaited.get(proposalId.number()))
+                : Optional.empty();
+    }
+
+    /** Returns whether no command waits and no entry is in flight. */
+    public boolean isIdle() {
+        return awaited.isEmpty() && waiting.isEmpty();
+    }
+
+    /**
+     * Returns a future that completes when no entry is in flight. Order: only after new commands
+     * are refused.
+     */
+    public CompletableFuture<Void> drained() {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        drained = done;
+        run();
+        return done;
+    }
+
+    /**
+     * Notes that all entries of terms before this one are applied. An entry in flight that was sent
+     * for such a term is lost then, and is sent again.
+     */
+    public void retrySentBefore(long term) {
+        appliedTerm = Math.max(appliedTerm, term);
+        run();
+    }
+
+    /**
+     * Notes that the state was replaced by a snapshot, which may have the entries in flight or not.
+     */
+    public void snapshotInstalled() {
+        skipped = true;
+        run();
+    }
+
+    /**
+     * Sends what can be sent, or refuses it. One thread at a time does so; a call from another one
+     * makes it start over.
+     */
+    public void run() {
+        if (runs.getAndIncrement() != 0) {
+            return;
+        }
+        int seen = 1;
+        while (seen != 0) {
+            sendOrRefuse();
+            seen = runs.addAndGet(-seen);
+        }
+    }
+
+    private void sendOrRefuse() {
+        resolveKnownOutcomes();
+        Optional<LeaderTerm> leader = leaderTracker.reachableLeader();
+        Fault now = refusal(leader);
+        if (now != null) {
+            if (leaderTracker.isStandalone() && availability.isFull()) {
+                inFlight.forEach(batch -> batch.endWait(UNANSWERED));
+            }
+            boolean isLeaderless = now instanceof Fault.NoLeader;
+            boolean givesUp =
+                    isLeaderless && runtime.steadyMillis() - blockedSince >= GIVE_UP_MILLIS;
+            inFlight.stream()
+                    .filter(batch -> givesUp || batch.waits())
+                    .forEach(batch -> batch.fail(now));
+            removeEnded();
+            for (Proposal<?> next = poll(); next != null; next = poll()) {
+                next.refuse(now);
+            }
+            if (isLeaderless && !inFlight.isEmpty()) {
+                scheduleRun();
+            }
+        } else if (leader.isPresent()) {
+            sendTo(leader.get());
+        } else if (!isIdle()) {
+            refuseOverdue();
+            scheduleRun();
+        }
+    }
+
+    /** Refuses the commands that have been held for the longest time allowed. */
+    private void refuseOverdue() {
+        NoLeaderReason noLeader = leaderTracker.noLeader();
+        long hold = Math.max(noLeader.holdMillis(), NoLeaderReason.ELECTION_MILLIS);
+        long since = runtime.steadyMillis() - hold;
+        inFlight.stream()
+                .filter(batch -> batch.waits() && batch.createdMillis() <= since)
+                .forEach(batch -> batch.fail(noLeader.fault()));
+        removeEnded();
+        for (Proposal<?> next = waiting.peek();
+                next != null && next.sinceMillis() <= since;
+                next = waiting.peek()) {
+            next.refuse(noLeader.fault());
+            var _ = poll();
+        }
+    }
+
+    private void resolveKnownOutcomes() {
+        boolean isUnknown = skipped || availability.isEnded();
+        skipped = false;
+        if (isUnknown) {
+            inFlight.stream()
+                    .filter(batch -> !batch.waits())
+                    .forEach(batch -> batch.fail(UNANSWERED));
+        }
+        long term = appliedTerm;
+        inFlight.forEach(batch -> batch.retrySentBefore(term));
+        removeEnded();
+    }
+
+    /** Checks and removes each entry in one step, as it may end at any moment. */
+    private void removeEnded() {
+        inFlight.removeIf(this::releaseIfEnded);
+        if (inFlight.isEmpty()) {
+            drained.complete(null);
+        }
+    }
+
+    private boolean releaseIfEnded(ProposalBatch batch) {
+        if (!batch.isEnded()) {
+            return false;
+        }
+        batch.cancelTimeout();
+        awaited.remove(batch.proposal().number());
+        return true;
+    }
+
+    private @Nullable Fault refusal(Optional<LeaderTerm> leader) {
+        Fault own = availability.refusal();
+        if (own != null) {
+            return own;
+        }
+        if (leader.isPresent()) {
+            blockedSince = -1;
+            return inFlight.stream().anyMatch(ProposalBatch::isOverdue) ? UNANSWERED : null;
+        }
+        if (blockedSince < 0) {
+            blockedSince = runtime.steadyMillis();
+        }
+        if (runtime.steadyMillis() - blockedSince < HOLD_MILLIS) {
+            return null;
+        }
+        NoLeaderReason noLeader = leaderTracker.noLeader();
+        return noLeader.holdMillis() > 0 ? null : noLeader.fault();
+    }
+
+    private void sendTo(LeaderTerm leader) {
+        if (inFlight.stream().anyMatch(batch -> batch.isSentBefore(leader.term()))) {
+            barrier.runAfterEarlierTerms(leader.term(), () -> retrySentBefore(leader.term()));
+        }
+        inFlight.stream().filter(ProposalBatch::waits).forEach(batch -> send(batch, leader));
+        while (inFlight.size() < IN_FLIGHT_MAX && !waiting.isEmpty()) {
+            ProposalBatch batch =
+                    new ProposalBatch(new ProposalId(boot, ++made), nextProposals(), runtime);
+            inFlight.add(batch);
+            awaited.put(made, batch);
+            batch.startTimeout(limits.timeout(), UNANSWERED, this::run);
+            send(batch, leader);
+        }
+    }
+
+    private void send(ProposalBatch batch, LeaderTerm leader) {
+        if (batch.send(leader.term())) {
+            sender.send(batch, leader, result -> handleResult(batch, leader.term(), result));
+        }
+    }
+
+    private void handleResult(ProposalBatch batch, long term, ProposalResult result) {
+        if (batch.handleResult(result, term)) {
+            scheduleRun();
+        } else {
+            run();
+        }
+    }
+
+    /**
+     * Schedules another attempt: an entry could not be sent, but a leader may be there in a moment.
+     */
+    private void scheduleRun() {
+        if (scheduled.compareAndSet(false, true)) {
+            runtime.after(
+                    RETRY,
+                    runtime.tasks(),
+                    () -> {
+                        scheduled.set(false);
+                        run();
+                    });
+        }
+    }
+
+    private List<Proposal<?>> nextProposals() {
+        List<Proposal<?>> proposals = new ArrayList<>();
+        long bytes = 0;
+        while (proposals.size() < COMMANDS_MAX && bytes < ENTRY_BYTES) {
+            Proposal<?> next = poll();
+            if (next == null) {
+                break;
+            }
+            proposals.add(next);
+            bytes += next.command().length;
+        }
+        batches.record(proposals.size());
+        return proposals;
+    }
+
+    private @Nullable Proposal<?> poll() {
+        Proposal<?> next = waiting.poll();
+        if (next != null) {
+            waitingBytes.addAndGet(-next.command().length);
+        }
+        return next;
+    }
+}

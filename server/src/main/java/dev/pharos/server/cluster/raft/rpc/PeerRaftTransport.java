@@ -1,0 +1,358 @@
+package dev.pharos.server.cluster.raft.rpc;
+
+import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.rpc.RaftServerService;
+import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowResponse;
+import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
+import com.alipay.sofa.jraft.storage.FileService;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.raft.storage.VoteStorage;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.cluster.PeerLink;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Transport of the Raft library's messages over the link between nodes, in both directions.
+ *
+ * <p>Append requests are handled in the order of their arrival, as a rule on the receiving thread.
+ * Votes have a thread of their own, so that an election waits for nothing. Requests that may take
+ * long, as those about snapshots, run as tasks. A message must come from the member that it names
+ * as its sender.
+ */
+public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageHandler {
+    private static final int WAITING_MAX = 1 << 12;
+
+    /** Largest append request that is handled within some tenths of a millisecond. */
+    private static final int BRIEF_BYTES = 128 << 10;
+
+    private static final String SENDER = "server_id";
+
+    private final NodeRuntime runtime;
+    private final PeerLink link;
+    private final DirectAppend appends;
+    private final Executor votes;
+    private final CommitNotifier notifier = new CommitNotifier(this::sendNotice);
+    private final PreVoteTieBreak tieBreak;
+    private final AtomicInteger waiting = new AtomicInteger();
+    private volatile @Nullable Served served;
+    private volatile long heardMillis;
+    private volatile long sentMillis;
+    private final AtomicLong leaderCommitted = new AtomicLong();
+
+    private record Served(RaftServerService member, VoteStorage votes) {
+        /**
+         * Answers a pre-vote. The library refuses candidates that it does not know as members. But
+         * a member that is just being added knows none, and without its vote there may be no leader
+         * to tell it.
+         */
+        Message answerPreVote(RequestVoteRequest vote) {
+            Configuration members = ((NodeImpl) member).getCurrentConf();
+            if (members != null && !members.isEmpty()) {
+                return member.handlePreVoteRequest(vote);
+            }
+            long term = votes.getTerm();
+            return RequestVoteResponse.newBuilder()
+                    .setTerm(term)
+                    .setGranted(vote.getTerm() >= term)
+                    .build();
+        }
+    }
+
+    /** Answers messages from now on, with a failure until {@link #serve} is called. */
+    public PeerRaftTransport(NodeRuntime runtime, PeerLink link) {
+        this.runtime = runtime;
+        this.link = link;
+        this.appends = new DirectAppend(runtime.loop("raft"));
+        this.votes = runtime.loop("vote");
+        this.tieBreak = new PreVoteTieBreak(runtime::steadyMillis);
+        this.heardMillis = runtime.steadyMillis();
+        this.sentMillis = heardMillis;
+        link.handle(PeerLink.Topic.RAFT, this);
+    }
+
+    /**
+     * Returns when a leader was last heard. Unit: milliseconds of {@link NodeRuntime#steadyMillis}.
+     */
+    public long heardMillis() {
+        return heardMillis;
+    }
+
+    /** Returns when this node last told others that it leads. Unit: as above. */
+    public long sentMillis() {
+        return sentMillis;
+    }
+
+    /** Returns the highest index that a leader, this node or another, has called committed. */
+    public long leaderCommitted() {
+        return leaderCommitted.get();
+    }
+
+    private void noteCommitted(long index) {
+        if (index > leaderCommitted.get()) {
+            leaderCommitted.accumulateAndGet(index, Math::max);
+        }
+    }
+
+    /** Returns the index up to which a follower has confirmed that it has this node's log. */
+    public long matched(NodeId follower) {
+        return notifier.matched(follower.value());
+    }
+
+    @Override
+    public void serve(RaftServerService member, VoteStorage votes) {
+        served = new Served(member, votes);
+    }
+
+    @Override
+    public boolean reaches(String peer) {
+        return link.reaches(new NodeId(peer));
+    }
+
+    /**
+     * Tells followers that all entries up to this one are committed. This node leads in that term.
+     */
+    public void committed(long term, long index) {
+        notifier.committed(term, index);
+    }
+
+    @Override
+    public CompletionStage<Message> send(String peer, Message request, Duration timeout) {
+        if (request instanceof RequestVoteRequest vote && vote.getPreVote()) {
+            return askPreVote(peer, vote, timeout);
+        }
+        if (!(request instanceof AppendEntriesRequest append)) {
+            return ask(peer, request, timeout);
+        }
+        sentMillis = runtime.steadyMillis();
+        noteCommitted(append.getCommittedIndex());
+        notifier.sent(peer, append);
+        return ask(peer, request, timeout)
+                .thenApply(
+                        answer -> {
+                            if (answer instanceof AppendEntriesResponse response
+                                    && response.getSuccess()) {
+                                notifier.stored(peer, append);
+                            }
+                            return answer;
+                        });
+    }
+
+    private CompletionStage<Message> askPreVote(
+            String peer, RequestVoteRequest vote, Duration timeout) {
+        if (!tieBreak.tryStand(vote)) {
+            return CompletableFuture.completedStage(refusal(vote.getTerm() - 1));
+        }
+        return ask(peer, vote, timeout)
+                .thenApply(
+                        answer -> {
+                            if (!isGranted(answer)) {
+                                tieBreak.stopStanding();
+                            }
+                            return answer;
+                        });
+    }
+
+    private Message answerPreVote(Served now, RequestVoteRequest vote) {
+        if (!tieBreak.tryYield(vote)) {
+            return refusal(now.votes.getTerm());
+        }
+        Message answer = now.answerPreVote(vote);
+        if (!isGranted(answer)) {
+            tieBreak.stopYielding();
+        }
+        return answer;
+    }
+
+    private static Message refusal(long term) {
+        return RequestVoteResponse.newBuilder().setTerm(term).setGranted(false).build();
+    }
+
+    private static boolean isGranted(Message answer) {
+        return answer instanceof RequestVoteResponse response && response.getGranted();
+    }
+
+    private CompletionStage<Message> ask(String peer, Message request, Duration timeout) {
+        return link.request(
+                        new NodeId(peer),
+                        PeerLink.Topic.RAFT,
+                        RaftMessageCodec.encode(request),
+                        timeout)
+                .thenApply(PeerRaftTransport::decoded);
+    }
+
+    /**
+     * Returns whether an append request is handled quickly. While a vote or a term is written the
+     * library holds its locks, for as long as the disk takes.
+     */
+    private boolean isBrief(byte[] append) throws IOException {
+        Served now = served;
+        return append.length <= BRIEF_BYTES
+                && now != null
+                && now.votes.knows(RaftMessageCodec.term(append));
+    }
+
+    /**
+     * Sends a notice, unless this member has a vote that is not durable: nothing may leave it then.
+     */
+    private void sendNotice(String peer, AppendEntriesRequest notice) {
+        Served now = served;
+        if (now != null && now.votes.knows(notice.getTerm())) {
+            link.send(new NodeId(peer), PeerLink.Topic.RAFT, RaftMessageCodec.encode(notice));
+        }
+    }
+
+    private static Message decoded(byte[] answer) {
+        try {
+            return RaftMessageCodec.decode(answer);
+        } catch (IOException e) {
+            throw new CompletionException(e);
+        }
+    }
+
+    @Override
+    public CompletionStage<byte[]> answer(NodeId from, byte[] message) {
+        CompletableFuture<byte[]> response = new CompletableFuture<>();
+        try {
+            Executor where = executor(message);
+            if (waiting.incrementAndGet() > WAITING_MAX) {
+                waiting.decrementAndGet();
+                throw new IOException("too many messages are waiting");
+            }
+            where.execute(
+                    () -> {
+                        waiting.decrementAndGet();
+                        handle(message, from, response);
+                    });
+        } catch (IOException e) {
+            response.completeExceptionally(e);
+        }
+        return response;
+    }
+
+    private Executor executor(byte[] message) throws IOException {
+        return switch (RaftMessageCodec.name(message)) {
+            case "AppendEntriesRequest" -> appends.forOne(isBrief(message));
+            case "RequestVoteRequest", "TimeoutNowRequest" -> votes;
+            default -> runtime.tasks();
+        };
+    }
+
+    private void handle(byte[] bytes, NodeId from, CompletableFuture<byte[]> response) {
+        try {
+            Served now = served;
+            if (now == null) { // before the first use of the library, which must be prepared
+                throw new IOException("this node is not a member yet");
+            }
+            Message request = RaftMessageCodec.decode(bytes);
+            requireSender(request, from);
+            RaftReplyContext reply = new RaftReplyContext(from, response, now.votes);
+            answer(now, request, reply).ifPresent(reply::sendResponse);
+        } catch (Throwable failure) { // outermost frame for a message of a peer
+            response.completeExceptionally(failure);
+        }
+    }
+
+    private static void requireSender(Message request, NodeId from) throws IOException {
+        FieldDescriptor field = request.getDescriptorForType().findFieldByName(SENDER);
+        if (field == null) {
+            return; // a request for part of a file, whose number only members know
+        }
+        PeerId sender = PeerId.parsePeer((String) request.getField(field));
+        if (sender == null || !sender.getIp().equals(from.value())) {
+            throw new IOException(
+                    "a message that names " + sender + " as its sender came from " + from);
+        }
+    }
+
+    /** Returns the answer; empty if the library answers later. */
+    private Optional<Message> answer(Served served, Message request, RaftReplyContext reply)
+            throws IOException {
+        RaftServerService node = served.member;
+        return switch (request) {
+            case AppendEntriesRequest append -> {
+                heardMillis = runtime.steadyMillis();
+                noteCommitted(append.getCommittedIndex());
+                yield Optional.ofNullable(
+                        node.handleAppendEntriesRequest(
+                                append,
+                                closure(reply, AppendEntriesResponse.getDefaultInstance())));
+            }
+            case RequestVoteRequest vote ->
+                    Optional.of(
+                            vote.getPreVote()
+                                    ? answerPreVote(served, vote)
+                                    : node.handleRequestVoteRequest(vote));
+            case TimeoutNowRequest now ->
+                    Optional.ofNullable(
+                            node.handleTimeoutNowRequest(
+                                    now, closure(reply, TimeoutNowResponse.getDefaultInstance())));
+            case InstallSnapshotRequest install -> {
+                heardMillis = runtime.steadyMillis();
+                noteCommitted(install.getMeta().getLastIncludedIndex());
+                yield Optional.ofNullable(
+                        node.handleInstallSnapshot(
+                                install,
+                                closure(reply, InstallSnapshotResponse.getDefaultInstance())));
+            }
+            case GetFileRequest file ->
+                    Optional.ofNullable(
+                            FileService.getInstance()
+                                    .handleGetFile(
+                                            file,
+                                            closure(reply, GetFileResponse.getDefaultInstance())));
+            case ReadIndexRequest read -> {
+                node.handleReadIndexRequest(read, new ReadIndexReply(reply));
+                yield Optional.empty();
+            }
+            default ->
+                    throw new IOException("not a request: " + request.getClass().getSimpleName());
+        };
+    }
+
+    private static RpcRequestClosure closure(RaftReplyContext reply, Message kind) {
+        return new RpcRequestClosure(reply, kind);
+    }
+
+    private static final class ReadIndexReply extends RpcResponseClosureAdapter<ReadIndexResponse> {
+        private final RpcRequestClosure closure;
+
+        ReadIndexReply(RaftReplyContext reply) {
+            this.closure = closure(reply, ReadIndexResponse.getDefaultInstance());
+        }
+
+        @Override
+        public void run(Status status) {
+            if (getResponse() == null) {
+                closure.run(status);
+            } else {
+                closure.sendResponse(getResponse());
+            }
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package dev.pharos.server.cluster.raft.rpc;
+
+import com.alipay.sofa.jraft.rpc.Connection;
+import com.alipay.sofa.jraft.rpc.RpcContext;
+import com.google.protobuf.Message;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.raft.storage.VoteStorage;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Receives the library's answer to a message from a peer. The answer is sent only when the term and
+ * the vote are durable, because the library ignores a failed write of a new term. A member that
+ * cannot write them stays silent.
+ */
+public record RaftReplyContext(NodeId from, CompletableFuture<byte[]> answer, VoteStorage votes)
+        implements RpcContext {
+    @Override
+    public void sendResponse(Object response) {
+        try {
+            votes.flush();
+            answer.complete(RaftMessageCodec.encode((Message) response));
+        } catch (IOException e) {
+            answer.completeExceptionally(e);
+        }
+    }
+
+    @Override
+    public Connection getConnection() {
+        throw new UnsupportedOperationException("connections are the transport's own");
+    }
+
+    @Override
+    public String getRemoteAddress() {
+        return from.value();
+    }
+}

@@ -1,0 +1,165 @@
+package dev.pharos.server.cluster.raft.rpc;
+
+import com.alipay.sofa.jraft.ReplicatorGroup;
+import com.alipay.sofa.jraft.error.InvokeTimeoutException;
+import com.alipay.sofa.jraft.error.RemotingException;
+import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.option.RpcOptions;
+import com.alipay.sofa.jraft.rpc.InvokeCallback;
+import com.alipay.sofa.jraft.rpc.InvokeContext;
+import com.alipay.sofa.jraft.rpc.RpcClient;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
+import com.alipay.sofa.jraft.util.Endpoint;
+import com.google.protobuf.Message;
+import dev.pharos.server.cluster.raft.storage.VoteStorage;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Client over which the Raft library sends its messages. The host of an endpoint is the peer's node
+ * id.
+ *
+ * <p>No message leaves while the term of this member is not on the disk. The library ignores a
+ * failed write of a new term when it steps down.
+ */
+public final class RaftRpcClient implements RpcClient {
+    private @Nullable MemberOptions options;
+    private volatile @Nullable ReplicatorGroup replicators;
+
+    /** The library's options of one node, and what the client of that node needs besides. */
+    public static final class MemberOptions extends NodeOptions {
+        private final VoteStorage votes;
+        private final RaftTransport transport;
+        private final SnapshotWatchdog watchdog;
+
+        public MemberOptions(
+                VoteStorage votes, RaftTransport transport, SnapshotWatchdog watchdog) {
+            this.votes = votes;
+            this.transport = transport;
+            this.watchdog = watchdog;
+        }
+
+        VoteStorage votes() {
+            return votes;
+        }
+
+        RaftTransport transport() {
+            return transport;
+        }
+    }
+
+    /**
+     * Called while a member starts, after the library has taken the election timeout for its timers
+     * and heartbeats. From here on it serves only to judge whether there may still be a leader,
+     * until the member sets it again.
+     */
+    @Override
+    public boolean init(RpcOptions given) {
+        MemberOptions member = (MemberOptions) given;
+        member.setElectionTimeoutMs(Integer.MAX_VALUE);
+        options = member;
+        return true;
+    }
+
+    @Override
+    public void shutdown() {}
+
+    @Override
+    public boolean checkConnection(Endpoint endpoint) {
+        return options().transport().reaches(endpoint.getIp());
+    }
+
+    @Override
+    public boolean checkConnection(Endpoint endpoint, boolean createIfAbsent) {
+        return checkConnection(endpoint);
+    }
+
+    @Override
+    public void closeConnection(Endpoint endpoint) {}
+
+    @Override
+    public void registerConnectEventListener(ReplicatorGroup replicatorGroup) {
+        replicators = replicatorGroup;
+    }
+
+    @Override
+    public Object invokeSync(
+            Endpoint endpoint, Object request, @Nullable InvokeContext context, long timeoutMillis)
+            throws InterruptedException, RemotingException {
+        if (request instanceof PingRequest) {
+            return ping(endpoint);
+        }
+        try {
+            options().votes().flush();
+            Duration timeout = Duration.ofMillis(timeoutMillis);
+            return options()
+                    .transport()
+                    .send(endpoint.getIp(), (Message) request, timeout)
+                    .toCompletableFuture()
+                    .get(timeoutMillis, TimeUnit.MILLISECONDS);
+        } catch (IOException | ExecutionException e) {
+            throw new RemotingException(e);
+        } catch (TimeoutException e) {
+            throw new InvokeTimeoutException(e);
+        }
+    }
+
+    /**
+     * Answers the library's check before it connects. It holds its locks meanwhile, but the link
+     * knows the answer at once.
+     */
+    private ErrorResponse ping(Endpoint endpoint) throws RemotingException {
+        if (!checkConnection(endpoint)) {
+            throw new RemotingException(endpoint.getIp() + " is not reached");
+        }
+        return ErrorResponse.newBuilder().setErrorCode(0).build();
+    }
+
+    @Override
+    public void invokeAsync(
+            Endpoint endpoint,
+            Object request,
+            @Nullable InvokeContext context,
+            InvokeCallback callback,
+            long timeoutMillis)
+            throws RemotingException {
+        try {
+            options().votes().flush();
+            Duration timeout = Duration.ofMillis(timeoutMillis);
+            CompletionStage<Message> sent =
+                    options().transport().send(endpoint.getIp(), (Message) request, timeout);
+            if (request instanceof InstallSnapshotRequest transfer) {
+                options().watchdog.watch(Objects.requireNonNull(replicators), transfer, sent);
+            }
+            var _ = sent.whenComplete((answer, failure) -> complete(callback, answer, failure));
+        } catch (IOException e) {
+            throw new RemotingException(e);
+        }
+    }
+
+    private static void complete(
+            InvokeCallback callback, @Nullable Message answer, @Nullable Throwable failure) {
+        Executor executor = callback.executor();
+        if (executor == null) {
+            callback.complete(answer, failure);
+        } else {
+            executor.execute(() -> callback.complete(answer, failure));
+        }
+    }
+
+    private MemberOptions options() {
+        if (options == null) {
+            throw new IllegalStateException("not initialised");
+        }
+        return options;
+    }
+}

@@ -1,0 +1,72 @@
+package dev.pharos.server.cluster.raft.rpc;
+
+import com.alipay.sofa.jraft.ReplicatorGroup;
+import com.alipay.sofa.jraft.core.Replicator;
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
+import com.alipay.sofa.jraft.util.ThreadId;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Restarts the library's replication to a follower when it has stalled at a snapshot. If the
+ * refusal of an earlier probe arrives while a snapshot is sent, the library forgets that transfer
+ * but stays in it. It then sends only heartbeats, and the follower never catches up.
+ *
+ * <p>Thread: any.
+ */
+public final class SnapshotWatchdog {
+    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
+
+    /** Time after a transfer in which the library goes on with entries, or repeats it. */
+    private static final long GO_ON_MILLIS = 2_000;
+
+    private final LibraryNode node;
+    private final Map<String, InstallSnapshotRequest> latest = new ConcurrentHashMap<>();
+
+    public SnapshotWatchdog(LibraryNode node) {
+        this.node = node;
+    }
+
+    /** Watches a transfer, which ends with {@code answer}. */
+    void watch(
+            ReplicatorGroup replicators,
+            InstallSnapshotRequest transfer,
+            CompletionStage<?> answer) {
+        latest.put(transfer.getPeerId(), transfer);
+        Runnable check = () -> check(replicators, transfer);
+        var _ =
+                answer.whenComplete(
+                        (_, _) -> {
+                            var _ =
+                                    node.getTimerManager()
+                                            .schedule(check, GO_ON_MILLIS, TimeUnit.MILLISECONDS);
+                        });
+    }
+
+    private void check(ReplicatorGroup replicators, InstallSnapshotRequest transfer) {
+        if (latest.remove(transfer.getPeerId(), transfer)) {
+            node.whileLeading(() -> restartIfStalled(replicators, transfer));
+        }
+    }
+
+    private void restartIfStalled(ReplicatorGroup replicators, InstallSnapshotRequest transfer) {
+        PeerId follower = PeerId.parsePeer(transfer.getPeerId());
+        ThreadId replicator = replicators.getReplicator(follower);
+        if (replicator == null
+                || Replicator.getNextIndex(replicator)
+                        > transfer.getMeta().getLastIncludedIndex()) {
+            return;
+        }
+        LOG.info("restarting the replication to node={} after a snapshot", follower.getIp());
+        replicators.stopReplicator(follower);
+        // The addition of a new member fails with its replicator, and is tried again as a whole.
+        if (node.getCurrentConf().contains(follower)) {
+            replicators.addReplicator(follower);
+        }
+    }
+}

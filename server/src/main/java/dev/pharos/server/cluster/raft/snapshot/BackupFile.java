@@ -1,0 +1,213 @@
+package dev.pharos.server.cluster.raft.snapshot;
+
+import dev.pharos.server.spi.log.BackupSource.Backup;
+import java.io.BufferedInputStream;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UTFDataFormatException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Backup of a node in one file, made from the files of a snapshot. Format: magic number, version,
+ * time, index of the last log entry; each file with its kind, name, length and bytes; an end mark,
+ * and the SHA-256 of all before it. The files have versions and checksums of their own.
+ */
+public final class BackupFile implements Backup {
+    private static final long MAGIC = 0x504841524f53424bL; // "PHAROSBK"
+    private static final int VERSION = 1;
+    private static final int END = 0;
+    private static final int FILE = 1;
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    /** Names of files that may be in a backup; none of them leads out of the target folder. */
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]{0,199}");
+
+    private final Path folder;
+    private final List<String> names;
+    private final long index;
+    private final long atMillis;
+    private final Closeable snapshot;
+
+    /**
+     * Summary of a backup.
+     *
+     * @param atMillis time at which it was taken
+     * @param index of the last log entry whose effect it has
+     * @param files names of the snapshot's files
+     * @param digest SHA-256 of the backup without its last 32 bytes, in lower-case hex
+     */
+    public record Contents(long atMillis, long index, List<String> files, String digest) {}
+
+    /**
+     * Creates a backup of this snapshot. Closing it also closes the snapshot.
+     *
+     * @param atMillis the present time
+     */
+    public BackupFile(SnapshotFiles snapshot, long atMillis) {
+        this(snapshot.folder(), snapshot.names(), snapshot.index(), atMillis, snapshot);
+    }
+
+    /**
+     * Creates a backup of the files of a snapshot in this folder.
+     *
+     * @param snapshot is closed with the backup
+     */
+    public BackupFile(
+            Path folder, List<String> names, long index, long atMillis, Closeable snapshot) {
+        this.folder = folder;
+        this.names = List.copyOf(names);
+        this.index = index;
+        this.atMillis = atMillis;
+        this.snapshot = snapshot;
+    }
+
+    @Override
+    public void writeTo(OutputStream to) throws IOException {
+        write(folder.resolve(StateSnapshotFile.NAME), to);
+    }
+
+    @Override
+    public void writeWithoutAccountsTo(OutputStream to) throws IOException {
+        Path copy = Files.createTempFile("pharos-backup", "");
+        try {
+            new StateSnapshotFile(folder.resolve(StateSnapshotFile.NAME)).copyWithoutAccounts(copy);
+            write(copy, to);
+        } finally {
+            Files.delete(copy);
+        }
+    }
+
+    private void write(Path state, OutputStream to) throws IOException {
+        DigestOutputStream digested = new DigestOutputStream(to, sha256());
+        DataOutputStream out = new DataOutputStream(digested);
+        out.writeLong(MAGIC);
+        out.writeInt(VERSION);
+        out.writeLong(atMillis);
+        out.writeLong(index);
+        for (String name : names) {
+            Path file = name.equals(StateSnapshotFile.NAME) ? state : folder.resolve(name);
+            out.writeByte(FILE);
+            out.writeUTF(name);
+            out.writeLong(Files.size(file));
+            Files.copy(file, out);
+        }
+        out.writeByte(END);
+        out.flush();
+        to.write(digested.getMessageDigest().digest());
+        to.flush();
+    }
+
+    @Override
+    public void close() throws IOException {
+        snapshot.close();
+    }
+
+    /**
+     * Writes the files of a backup into an existing folder, and checks the digest.
+     *
+     * @throws IOException with one line that says what is wrong with the backup
+     */
+    public static Contents unpack(Path backup, Path folder) throws IOException {
+        try (InputStream bytes = Files.newInputStream(backup)) {
+            return new Reader(backup, bytes).into(folder);
+        }
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+
+    /** One pass over a backup. */
+    private static final class Reader {
+        private final Path backup;
+        private final DigestInputStream digested;
+        private final DataInputStream in;
+
+        Reader(Path backup, InputStream bytes) {
+            this.backup = backup;
+            this.digested =
+                    new DigestInputStream(new BufferedInputStream(bytes, BUFFER_BYTES), sha256());
+            this.in = new DataInputStream(digested);
+        }
+
+        Contents into(Path folder) throws IOException {
+            try {
+                expect(in.readLong() == MAGIC, "is not a backup of Pharos");
+                int version = in.readInt();
+                expect(
+                        version == VERSION,
+                        "has version "
+                                + version
+                                + " (expected: "
+                                + VERSION
+                                + "; a newer Pharos has written it)");
+                long atMillis = in.readLong();
+                long index = in.readLong();
+                List<String> files = files(folder);
+                return new Contents(atMillis, index, files, digest());
+            } catch (EOFException e) {
+                throw new IOException(backup + " is damaged: it ends too early", e);
+            } catch (UTFDataFormatException e) {
+                throw new IOException(backup + " is damaged: a file's name is no text", e);
+            }
+        }
+
+        private List<String> files(Path folder) throws IOException {
+            List<String> files = new ArrayList<>();
+            for (int kind = in.readByte(); kind != END; kind = in.readByte()) {
+                expect(kind == FILE, "has a part of unknown kind " + kind + ", or is damaged");
+                String name = in.readUTF();
+                expect(NAME.matcher(name).matches(), "is damaged: a file named " + name);
+                copy(in.readLong(), folder.resolve(name));
+                files.add(name);
+            }
+            return List.copyOf(files);
+        }
+
+        private void copy(long length, Path file) throws IOException {
+            byte[] piece = new byte[BUFFER_BYTES];
+            try (OutputStream out = Files.newOutputStream(file)) {
+                for (long left = length; left > 0; ) {
+                    int count = in.read(piece, 0, (int) Math.min(left, piece.length));
+                    expect(count > 0, "is damaged: it ends within " + file.getFileName());
+                    out.write(piece, 0, count);
+                    left -= count;
+                }
+            }
+        }
+
+        private String digest() throws IOException {
+            byte[] found = digested.getMessageDigest().digest();
+            byte[] promised = in.readNBytes(found.length);
+            expect(promised.length == found.length, "is damaged: it ends too early");
+            expect(Arrays.equals(found, promised), "is damaged: its SHA-256 does not match");
+            expect(in.read() < 0, "is damaged: something follows its end");
+            return HexFormat.of().formatHex(found);
+        }
+
+        private void expect(boolean holds, String otherwise) throws IOException {
+            if (!holds) {
+                throw new IOException(backup + " " + otherwise);
+            }
+        }
+    }
+}

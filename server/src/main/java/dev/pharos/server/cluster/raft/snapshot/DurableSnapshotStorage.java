@@ -1,0 +1,226 @@
+package dev.pharos.server.cluster.raft.snapshot;
+
+import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.option.SnapshotCopierOptions;
+import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotCopier;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotCopier;
+import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
+import dev.pharos.server.cluster.raft.storage.LogException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The library's storage of snapshots, changed so that they are written durably, and checked at a
+ * start.
+ */
+public final class DurableSnapshotStorage extends LocalSnapshotStorage {
+    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
+
+    /** The library's name for the folder of a snapshot that is being written. */
+    private static final String DRAFT = "temp";
+
+    private static final Pattern NAME =
+            Pattern.compile(Snapshot.JRAFT_SNAPSHOT_PREFIX + "(\\d{1,18})");
+
+    private static final long PAUSE_NANOS = 2_000_000_000;
+
+    private final Path folder;
+    private final RaftOptions options;
+    private final Path log;
+    private final LongSupplier logBegins;
+    private final AtomicBoolean draftFailed = new AtomicBoolean();
+
+    /** Reader of the last snapshot that was received. */
+    private final AtomicReference<@Nullable SnapshotReader> received = new AtomicReference<>();
+
+    /** When a snapshot could not be received for the last time. */
+    private volatile long notReceivedNanos = System.nanoTime() - PAUSE_NANOS;
+
+    /**
+     * Creates a storage, without looking at the folder.
+     *
+     * @param log folder of the log, which is open when {@link #init} is called
+     * @param logBegins returns the index of the log's first entry
+     */
+    public DurableSnapshotStorage(
+            Path folder, RaftOptions options, Path log, LongSupplier logBegins) {
+        super(folder.toString(), null, options);
+        this.folder = folder;
+        this.options = options;
+        this.log = log;
+        this.logBegins = logBegins;
+    }
+
+    /**
+     * Also checks the newest snapshot, and whether the log goes on from there: without it, or with
+     * another one, the library would begin with an older state.
+     *
+     * @throws UncheckedIOException with one line that names the file and the remedy
+     */
+    @Override
+    public boolean init(@Nullable Void nothing) {
+        try {
+            long newest = newest();
+            if (newest != 0) {
+                check(newest);
+            }
+            long begins = logBegins.getAsLong();
+            if (begins > newest + 1) {
+                throw new IOException(
+                        ("%s has entries from %d on, and %s (expected: a snapshot of entry %d,"
+                                        + " or later)")
+                                .formatted(
+                                        log,
+                                        begins,
+                                        newest == 0
+                                                ? "there is no snapshot in " + folder
+                                                : "the newest snapshot is " + path(newest),
+                                        begins - 1));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    new IOException(e.getMessage() + ". " + LogException.REMEDY, e));
+        }
+        return super.init(null);
+    }
+
+    private Path path(long index) {
+        return folder.resolve(Snapshot.JRAFT_SNAPSHOT_PREFIX + index);
+    }
+
+    /** Returns the index of the newest snapshot; 0 if there is none. */
+    private long newest() throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return 0;
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(file -> NAME.matcher(file.getFileName().toString()))
+                    .filter(Matcher::matches)
+                    .mapToLong(name -> Long.parseLong(name.group(1)))
+                    .max()
+                    .orElse(0);
+        }
+    }
+
+    private void check(long index) throws IOException {
+        Path meta = SnapshotChecksum.meta(path(index));
+        SnapshotChecksum sealed = SnapshotChecksum.read(path(index));
+        if (!Files.exists(meta)) {
+            throw new IOException(meta + " is missing");
+        }
+        if (sealed.index() != index || sealed.checksum() != SnapshotChecksum.checksum(meta)) {
+            throw new IOException(
+                    ("%s is damaged (expected: metadata of entry %d, term %d," + " CRC32C %08x)")
+                            .formatted(meta, sealed.index(), sealed.term(), sealed.checksum()));
+        }
+    }
+
+    /** Writes nothing to the disk. */
+    @Override
+    public DurableSnapshotWriter create() {
+        closeReceived();
+        return new DurableSnapshotWriter(folder.resolve(DRAFT), this, options);
+    }
+
+    /**
+     * The library never closes the reader of a snapshot that it has installed, so that snapshot
+     * would outlast newer ones until a restart. It begins no new one while it still reads.
+     */
+    private void closeReceived() {
+        SnapshotReader reader = received.getAndSet(null);
+        try {
+            if (reader != null) {
+                reader.close();
+            }
+        } catch (IOException | IllegalStateException _) {
+            // The library has closed it, as the installation was cancelled.
+        }
+    }
+
+    /**
+     * Creates a writer for a snapshot from another member. If its folder cannot be made, the writer
+     * fails when it is used.
+     */
+    @Override
+    public SnapshotWriter create(boolean fromEmpty) {
+        DurableSnapshotWriter writer = create();
+        try {
+            writer.begin();
+        } catch (IOException e) {
+            LOG.error("a snapshot cannot be received: {}", e.toString());
+        }
+        return writer;
+    }
+
+    /**
+     * Makes the next {@link #open} return nothing: the library would take the newest existing
+     * snapshot for the one that it has just received.
+     */
+    void draftFailed(IOException failure) {
+        LOG.error("a snapshot cannot be installed: {}", failure.toString());
+        draftFailed.set(true);
+    }
+
+    @Override
+    public @Nullable SnapshotReader open() {
+        return draftFailed.getAndSet(false) ? null : super.open();
+    }
+
+    /**
+     * After a failure no transfer is begun for a while, as each one sends the snapshot as a whole.
+     */
+    @Override
+    public @Nullable SnapshotCopier startToCopyFrom(String uri, SnapshotCopierOptions options) {
+        long now = System.nanoTime();
+        if (now - notReceivedNanos < PAUSE_NANOS) {
+            return null;
+        }
+        RemoteSnapshotCopier remoteSnapshotCopier = new RemoteSnapshotCopier();
+        remoteSnapshotCopier.setStorage(this);
+        if (!remoteSnapshotCopier.init(uri, options)) {
+            return null;
+        }
+        remoteSnapshotCopier.start();
+        return remoteSnapshotCopier;
+    }
+
+    /**
+     * Reports an I/O error as a temporary one: the library would stop the member for good if the
+     * disk had no space for the snapshot.
+     */
+    private final class RemoteSnapshotCopier extends LocalSnapshotCopier {
+        @Override
+        public int getCode() {
+            int code = super.getCode();
+            return code == RaftError.EIO.getNumber() ? RaftError.EAGAIN.getNumber() : code;
+        }
+
+        @Override
+        public void join() throws InterruptedException {
+            super.join();
+            if (getReader() != null) {
+                received.set(getReader());
+            } else {
+                LOG.error(
+                        "no snapshot could be received, it will be sent again: {}", getErrorMsg());
+                notReceivedNanos = System.nanoTime();
+                create().discard();
+            }
+        }
+    }
+}

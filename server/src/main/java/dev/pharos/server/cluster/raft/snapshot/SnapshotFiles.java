@@ -1,0 +1,48 @@
+package dev.pharos.server.cluster.raft.snapshot;
+
+import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Files of a snapshot, which stay as they are until this is closed. */
+public final class SnapshotFiles implements Closeable {
+    private final SnapshotReader reader;
+    private final SnapshotMeta meta;
+
+    private SnapshotFiles(SnapshotReader reader, SnapshotMeta meta) {
+        this.reader = reader;
+        this.meta = meta;
+    }
+
+    /** Returns the files that the reader is open on. */
+    public static SnapshotFiles of(SnapshotReader reader) throws IOException {
+        SnapshotMeta meta = reader.load();
+        if (meta == null) {
+            reader.close();
+            throw new IOException("the snapshot in " + reader.getPath() + " cannot be read");
+        }
+        return new SnapshotFiles(reader, meta);
+    }
+
+    public Path folder() {
+        return Path.of(reader.getPath());
+    }
+
+    /** Returns the names of the state's files, in alphabetical order. */
+    public List<String> names() {
+        return reader.listFiles().stream().sorted().toList();
+    }
+
+    /** Returns the index of the last log entry whose effect the snapshot has. */
+    public long index() {
+        return meta.getLastIncludedIndex();
+    }
+
+    @Override
+    public void close() throws IOException {
+        reader.close();
+    }
+}

@@ -1,0 +1,308 @@
+package dev.pharos.server.cluster.raft.storage;
+
+import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.conf.ConfigurationEntry;
+import com.alipay.sofa.jraft.conf.ConfigurationManager;
+import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
+import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.codec.LogEntryCodecFactory;
+import com.alipay.sofa.jraft.option.LogStorageOptions;
+import com.alipay.sofa.jraft.storage.LogStorage;
+import dev.pharos.server.metrics.LogMeter;
+import dev.pharos.server.metrics.WriteTimer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Log storage of the Raft library in segment files. The library stops its node for good when a
+ * write is refused, so only a failed disk leads to a refusal, and nothing that was refused is
+ * acknowledged. On a full disk the library's disk thread waits here until there is space.
+ *
+ * <p>Thread: the library's disk thread writes, any of its threads reads.
+ */
+public final class SegmentLogStorage implements LogStorage {
+    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
+    private static final long RETRY_MILLIS = 500;
+
+    private final Opening opening;
+    private final DiskSpaceListener diskSpace;
+    private final WriteTimer writes;
+    private volatile @Nullable Opened opened;
+    private volatile RecentEntries recent = new RecentEntries();
+
+    /** Opens the segment files. */
+    public interface Opening {
+        SegmentLog open(SegmentLog.RecordVisitor visitor) throws IOException;
+    }
+
+    private record Opened(SegmentLog log, LogEntryCodecFactory codec, CountDownLatch closing) {
+        Optional<LogEntry> entry(long index) throws IOException {
+            Optional<byte[]> record = log.read(index);
+            return record.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(decoded(codec, index, record.get()));
+        }
+    }
+
+    private static LogEntry decoded(LogEntryCodecFactory codec, long index, byte[] record)
+            throws IOException {
+        LogEntry entry = codec.decoder().decode(record);
+        if (entry == null) {
+            throw new IOException("record " + index + " is not an entry of the Raft library");
+        }
+        return entry;
+    }
+
+    private interface Change {
+        void in(SegmentLog log) throws LogException;
+    }
+
+    /** Creates a storage that records the duration of syncs in {@code meter}. */
+    public SegmentLogStorage(
+            Path folder, SegmentLogSettings settings, LogMeter meter, DiskSpaceListener diskSpace) {
+        this(
+                visitor -> SegmentLog.open(folder, settings, meter.syncs(), visitor),
+                diskSpace,
+                meter.writes());
+    }
+
+    public SegmentLogStorage(Opening opening, DiskSpaceListener diskSpace) {
+        this(opening, diskSpace, new WriteTimer());
+    }
+
+    private SegmentLogStorage(Opening opening, DiskSpaceListener diskSpace, WriteTimer writes) {
+        this.writes = writes;
+        this.opening = opening;
+        this.diskSpace = diskSpace;
+    }
+
+    /**
+     * Opens the log.
+     *
+     * @throws UncheckedIOException with one line that says what is wrong with it
+     */
+    @Override
+    public boolean init(LogStorageOptions options) {
+        LogEntryCodecFactory codec = options.getLogEntryCodecFactory();
+        NavigableMap<Long, LogEntry> changes = new TreeMap<>();
+        try {
+            SegmentLog log =
+                    opening.open(
+                            (index, bytes) -> {
+                                byte[] record = new byte[bytes.remaining()];
+                                bytes.get(record);
+                                LogEntry entry = decoded(codec, index, record);
+                                if (entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION) {
+                                    changes.put(index, entry);
+                                }
+                            });
+            opened = new Opened(log, codec, new CountDownLatch(1));
+            changes.values().stream()
+                    .filter(entry -> entry.getId().getIndex() <= log.lastIndex())
+                    .forEach(entry -> reportMembers(entry, options.getConfigurationManager()));
+            return true;
+        } catch (IOException e) {
+            shutdown();
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Reports the members before and after an entry that changed them; the library wants to know
+     * each such entry.
+     */
+    private static void reportMembers(LogEntry entry, ConfigurationManager configurations) {
+        Configuration now = new Configuration(entry.getPeers(), entry.getLearners());
+        Configuration before =
+                entry.getOldPeers() == null
+                        ? new Configuration()
+                        : new Configuration(entry.getOldPeers(), entry.getOldLearners());
+        configurations.add(new ConfigurationEntry(entry.getId(), now, before));
+    }
+
+    /** Also ends a wait for disk space, whose write is then refused. */
+    @Override
+    public void shutdown() {
+        Opened last = opened;
+        opened = null;
+        if (last != null) {
+            last.closing.countDown();
+            try {
+                last.log.close();
+            } catch (IOException e) {
+                LOG.warn("the log was not closed: {}", e.toString());
+            }
+        }
+    }
+
+    @Override
+    public long getFirstLogIndex() {
+        return open().log.firstIndex();
+    }
+
+    @Override
+    public long getLastLogIndex() {
+        return open().log.lastIndex();
+    }
+
+    @Override
+    public @Nullable LogEntry getEntry(long index) {
+        Opened now = open();
+        RecentEntries kept = recent;
+        Optional<LogEntry> entry = kept.find(index);
+        try {
+            if (entry.isEmpty()) {
+                entry = now.entry(index);
+                entry.ifPresent(read -> kept.keep(read, now.log.lastIndex()));
+            }
+            return entry.orElse(null);
+        } catch (IOException e) {
+            LOG.error("entry {} cannot be read: {}", index, e.getMessage());
+            return null; // the library then stops its node
+        }
+    }
+
+    @Override
+    @Deprecated
+    public long getTerm(long index) {
+        LogEntry entry = getEntry(index);
+        return entry == null ? 0 : entry.getId().getTerm();
+    }
+
+    @Override
+    public boolean appendEntry(LogEntry entry) {
+        return appendEntries(List.of(entry)) == 1;
+    }
+
+    /** Appends all entries or none. */
+    @Override
+    public int appendEntries(List<LogEntry> entries) {
+        Opened now = opened;
+        if (entries.isEmpty() || now == null) {
+            return 0;
+        }
+        long index = entries.getFirst().getId().getIndex();
+        long expected = now.log.lastIndex() + 1;
+        if (index != expected) {
+            LOG.error("entry {} cannot be appended (expected: {})", index, expected);
+            return 0;
+        }
+        List<byte[]> records = entries.stream().map(now.codec.encoder()::encode).toList();
+        return change(log -> log.append(records)) ? records.size() : 0;
+    }
+
+    @Override
+    public boolean truncatePrefix(long firstIndexKept) {
+        return remove(log -> log.truncateBefore(firstIndexKept));
+    }
+
+    @Override
+    public boolean truncateSuffix(long lastIndexKept) {
+        return remove(log -> log.truncateAfter(lastIndexKept));
+    }
+
+    @Override
+    public boolean reset(long nextLogIndex) {
+        return remove(log -> log.reset(nextLogIndex));
+    }
+
+    /**
+     * Begins a new segment, and returns the last index that the earlier ones may have. Thread: any.
+     */
+    public long beginSegment() throws IOException {
+        Opened now = opened;
+        if (now == null) {
+            throw new IOException("the log is closed");
+        }
+        long last = now.log.lastIndex();
+        now.log.beginSegment();
+        return last;
+    }
+
+    private Opened open() {
+        Opened now = opened;
+        if (now == null) {
+            throw new IllegalStateException("the log is closed");
+        }
+        return now;
+    }
+
+    /** A read that began before the removal keeps its entry in the cache that is dropped here. */
+    private boolean remove(Change removal) {
+        boolean isDone = change(removal);
+        recent = new RecentEntries();
+        return isDone;
+    }
+
+    private boolean change(Change change) {
+        Opened now = opened;
+        if (now == null) {
+            return false;
+        }
+        try {
+            timed(change, now.log);
+            return true;
+        } catch (LogException.Full e) {
+            LOG.error("durable writes wait for disk space: {}", e.getMessage());
+            diskSpace.diskFull(e);
+            return changeWhenThereIsRoom(change, now);
+        } catch (LogException e) {
+            return refuse(e);
+        }
+    }
+
+    private void timed(Change change, SegmentLog log) throws LogException {
+        writes.begin();
+        try {
+            change.in(log);
+        } finally {
+            writes.end();
+        }
+    }
+
+    private boolean changeWhenThereIsRoom(Change change, Opened now) {
+        try {
+            while (!now.closing.await(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
+                if (fits(change, now.log)) {
+                    LOG.info("the log has disk space again");
+                    diskSpace.spaceAvailable();
+                    return true;
+                }
+            }
+            return false;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        } catch (LogException e) {
+            return refuse(e);
+        }
+    }
+
+    private static boolean fits(Change change, SegmentLog log) throws LogException {
+        try {
+            change.in(log);
+            return true;
+        } catch (LogException.Full _) {
+            return false;
+        }
+    }
+
+    private boolean refuse(LogException e) {
+        if (opened != null) {
+            LOG.error(
+                    "durable writes are refused until this node is started again: {}",
+                    e.getMessage());
+        }
+        return false;
+    }
+}

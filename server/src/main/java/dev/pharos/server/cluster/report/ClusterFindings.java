@@ -1,0 +1,222 @@
+package dev.pharos.server.cluster.report;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.transport.Handshake;
+import dev.pharos.server.cluster.transport.PeerProblem;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.cluster.SeedNode;
+import dev.pharos.server.spi.cluster.SeedNodes;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.spi.finding.Phrase;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Derives findings about the listed nodes from one observation. The reasons why a cluster is not
+ * founded, or has no leader, take their remedies from here.
+ */
+public record ClusterFindings(ClusterObservation observation) {
+    /** Place of findings about the whole cluster. */
+    public static final String CLUSTER = "cluster";
+
+    private static final Duration CLOCK_OFF = Duration.ofSeconds(45);
+    private static final Phrase THIS_NODE = new Phrase("this node", "本节点");
+
+    /** Chinese has spaces around an address, but not around its own words. */
+    private static final Phrase SPACED = new Phrase("{node}", " {node} ");
+
+    /** Returns all findings. {@code nowMillis} is the time of this node's wall clock. */
+    public List<Finding> all(long nowMillis) {
+        List<Finding> all = new ArrayList<>();
+        for (SeedStatus seed : observation.seeds()) {
+            unreached(seed).ifPresent(all::add);
+            differentList(seed).ifPresent(all::add);
+            trouble(seed).ifPresent(all::add);
+        }
+        if (observation.own().trouble().isDrain()) {
+            all.add(FindingKind.NODE_DRAINING.at(observation.ownAddress()));
+        }
+        duplicate(observation.listedSeeds()).ifPresent(all::add);
+        observation.seedList().repetition().ifPresent(all::add);
+        if (observation.isUnlisted()) {
+            all.add(notListed());
+        }
+        int members = observation.own().voters().size();
+        if (members % 2 == 0 && members == observation.listedSeeds().size()) {
+            all.add(FindingKind.EVEN_MEMBERS.at(CLUSTER, members, members - 1));
+        }
+        all.addAll(clocks(nowMillis));
+        return all;
+    }
+
+    /** Returns why the node at an entry is not reached; empty if it is, or has not been tried. */
+    private Optional<Finding> unreached(SeedStatus seed) {
+        SeedNode place = seed.seed();
+        Phrase reason = seed.problem().phrase();
+        return Optional.ofNullable(
+                switch (seed.problem().kind()) {
+                    case NONE, UNTRIED -> null;
+                    case REFUSED -> FindingKind.ENTRY_REFUSED.at(place);
+                    case SILENT -> FindingKind.ENTRY_SILENT.at(place);
+                    case UNRESOLVED -> FindingKind.ENTRY_UNRESOLVED.at(place);
+                    case NOT_A_NODE -> FindingKind.ENTRY_NOT_A_NODE.at(place, reason);
+                    case WRONG_SECRET -> FindingKind.WRONG_SECRET.at(place, reason);
+                    case OTHER_VERSION -> FindingKind.VERSION_CANNOT_JOIN.at(place, reason);
+                    case NOT_LISTED -> FindingKind.NOT_LISTED_THERE.at(place, reason);
+                    case OTHER_CLUSTER -> otherCluster(seed);
+                    case COPIED -> copy(seed);
+                    case FAILED -> FindingKind.ENTRY_FAILED.at(place, reason);
+                });
+    }
+
+    /**
+     * Returns the remedies for those of these nodes that neither a start nor a repair of the
+     * network brings back; empty if there are none.
+     */
+    public Optional<Phrase> specialRemedies(List<SeedStatus> missing) {
+        List<Phrase> remedies =
+                missing.stream()
+                        .filter(
+                                seed ->
+                                        switch (seed.problem().kind()) {
+                                            case NONE,
+                                                    UNTRIED,
+                                                    REFUSED,
+                                                    SILENT,
+                                                    FAILED,
+                                                    UNRESOLVED ->
+                                                    false;
+                                            case NOT_A_NODE,
+                                                    WRONG_SECRET,
+                                                    OTHER_VERSION,
+                                                    OTHER_CLUSTER,
+                                                    COPIED,
+                                                    NOT_LISTED ->
+                                                    true;
+                                        })
+                        .flatMap(seed -> unreached(seed).stream())
+                        .map(Finding::remedyText)
+                        .distinct()
+                        .toList();
+        return remedies.isEmpty() ? Optional.empty() : Optional.of(Phrase.clauses(remedies));
+    }
+
+    /** The cluster with fewer listed nodes counts as the odd one. */
+    private Finding otherCluster(SeedStatus seed) {
+        String ours = observation.own().cluster().orElse("");
+        String theirs = seed.cluster().orElse("");
+        List<Object> withUs = new ArrayList<>(List.of(observation.ownAddress()));
+        List<Object> withThem = new ArrayList<>();
+        for (SeedStatus one : observation.seeds()) {
+            if (one.problem().kind() == PeerProblem.Kind.OTHER_CLUSTER
+                    && one.cluster().equals(seed.cluster())) {
+                withThem.add(one.seed().address());
+            } else if (one.reached()) {
+                withUs.add(one.seed().address());
+            }
+        }
+        return withThem.size() > withUs.size()
+                ? FindingKind.OTHER_CLUSTER.at(
+                        observation.ownAddress(), ours, Phrase.list(withThem), theirs)
+                : FindingKind.OTHER_CLUSTER.at(
+                        seed.seed().address(), theirs, Phrase.list(withUs), ours);
+    }
+
+    /** Returns the finding of an entry that has, or knows, another process with this node's id. */
+    public Finding copy(SeedStatus seed) {
+        NodeId id = observation.self().id();
+        return seed.isOf(id)
+                ? FindingKind.FOLDER_COPIED.at(seed.seed(), id, THIS_NODE)
+                : FindingKind.FOLDER_COPIED.at(
+                        observation.ownAddress(),
+                        id,
+                        new Phrase("one that {node} knows", " {node} 已连接的另一节点").with(seed.seed()));
+    }
+
+    /** Returns the finding of two entries with one node id. */
+    public Optional<Finding> duplicate(List<SeedStatus> seeds) {
+        Map<NodeId, SeedStatus> first = new HashMap<>();
+        for (SeedStatus seed : seeds) {
+            if (!seed.reached() && !observation.isSelf(seed)) {
+                continue;
+            }
+            Handshake handshake = seed.handshake().orElseThrow();
+            SeedStatus other = first.putIfAbsent(handshake.id(), seed);
+            if (other != null) {
+                return Optional.of(
+                        handshake.isSameRun(other.handshake().orElseThrow())
+                                ? FindingKind.NODE_LISTED_TWICE.at(
+                                        observation.seedList().source(),
+                                        Phrase.list(List.of(other.seed(), seed.seed())))
+                                : FindingKind.FOLDER_COPIED.at(
+                                        seed.seed(), handshake.id(), SPACED.with(other.seed())));
+            }
+        }
+        return Optional.empty();
+    }
+
+    public Optional<Finding> differentList(SeedStatus seed) {
+        SeedNodes own = observation.own().seeds();
+        FindingKind kind = isNamed() ? FindingKind.ADDRESSES_DIFFER : FindingKind.LISTS_DIFFER;
+        return seed.report()
+                .filter(theirs -> !theirs.seeds().equals(own))
+                .map(theirs -> kind.at(seed.seed(), own, theirs.seeds(), theirs.source()));
+    }
+
+    public Finding notListed() {
+        FindingKind kind = isNamed() ? FindingKind.NAME_LACKS_NODE : FindingKind.NODE_NOT_LISTED;
+        return kind.at(observation.seedList().source(), observation.self().address());
+    }
+
+    private boolean isNamed() {
+        return observation.seedList().dnsName().isPresent();
+    }
+
+    /** Without a leader all nodes report that as their trouble, and another finding says why. */
+    private Optional<Finding> trouble(SeedStatus seed) {
+        NodeAddress node = seed.seed().address();
+        return seed.report()
+                .filter(_ -> !seed.hasRefusedStore()) // that has a finding of its own
+                .map(NodeReport::trouble)
+                .filter(trouble -> !trouble.equals(NodeTrouble.NONE) && observation.hasLeader())
+                .map(
+                        trouble ->
+                                trouble.isDrain()
+                                        ? FindingKind.NODE_DRAINING.at(node)
+                                        : FindingKind.NODE_IN_TROUBLE.at(node, trouble.text()));
+    }
+
+    /** A clock that differs from those of all others, and of at least two, is the wrong one. */
+    private List<Finding> clocks(long nowMillis) {
+        Map<NodeAddress, Long> minutesOff = new TreeMap<>();
+        int compared = 0;
+        for (SeedStatus seed : observation.seeds()) {
+            Optional<Long> sent = seed.report().flatMap(NodeReport::sentAtMillis);
+            if (sent.isPresent()) {
+                compared++;
+                Duration off = Duration.ofMillis(sent.get() - nowMillis).abs();
+                if (off.compareTo(CLOCK_OFF) >= 0) {
+                    minutesOff.put(seed.seed().address(), off.plusSeconds(30).toMinutes());
+                }
+            }
+        }
+        NodeAddress own = observation.ownAddress();
+        if (compared > 1 && minutesOff.size() == compared) {
+            return List.of(
+                    FindingKind.CLOCK_OFF.at(
+                            own,
+                            Phrase.list(List.copyOf(minutesOff.keySet())),
+                            Collections.min(minutesOff.values())));
+        }
+        return minutesOff.entrySet().stream()
+                .map(one -> FindingKind.CLOCK_OFF.at(one.getKey(), own, one.getValue()))
+                .toList();
+    }
+}

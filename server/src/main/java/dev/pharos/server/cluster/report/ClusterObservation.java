@@ -1,0 +1,115 @@
+package dev.pharos.server.cluster.report;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.seed.SeedList;
+import dev.pharos.server.cluster.transport.Handshake;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.SeedNodes;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Everything that this node observes of the cluster at one moment.
+ *
+ * @param self the handshake that this node sends
+ * @param own this node's status report
+ * @param seedList its seed list
+ * @param seeds the status of each entry in its own seed list and in those of other members
+ */
+public record ClusterObservation(
+        Handshake self, NodeReport own, SeedList seedList, List<SeedStatus> seeds) {
+    public ClusterObservation {
+        seeds = List.copyOf(seeds);
+    }
+
+    /** Returns the status of the entries in its own seed list only. */
+    public List<SeedStatus> listedSeeds() {
+        return seeds.stream()
+                .filter(seed -> seedList.seeds().find(seed.seed().address()).isPresent())
+                .toList();
+    }
+
+    /** Returns the other nodes that have a valid report. A node with two entries counts once. */
+    public List<SeedStatus> reportingOthers() {
+        Set<NodeId> seen = new HashSet<>(List.of(self.id()));
+        return seeds.stream()
+                .filter(seed -> seed.report().isPresent() && seen.add(seed.id().orElseThrow()))
+                .toList();
+    }
+
+    public boolean isSelf(SeedStatus seed) {
+        return seed.handshake().filter(self::isSameRun).isPresent();
+    }
+
+    /** Returns whether every entry has been tried, and every reachable node has sent its report. */
+    public boolean isComplete() {
+        return seeds.stream()
+                .allMatch(
+                        seed ->
+                                isSelf(seed)
+                                        || seed.report().isPresent()
+                                        || (!seed.reached() && seed.isTried()));
+    }
+
+    /**
+     * Returns whether this node is missing from its own seed list. False while some entries have
+     * not been tried.
+     */
+    public boolean isUnlisted() {
+        List<SeedStatus> listed = listedSeeds();
+        return listed.stream().allMatch(SeedStatus::isTried)
+                && listed.stream().noneMatch(this::isSelf);
+    }
+
+    /** Returns where another process uses this node's id. */
+    public Optional<SeedStatus> findDuplicate() {
+        return seeds.stream()
+                .filter(seed -> seed.handshake().filter(self::isCopyOf).isPresent())
+                .findFirst();
+    }
+
+    /** Returns where a node was found. */
+    public Optional<SeedStatus> findNode(NodeId node) {
+        return seeds.stream().filter(seed -> seed.isOf(node)).findFirst();
+    }
+
+    public boolean reaches(NodeId node) {
+        return node.equals(self.id())
+                || seeds.stream().anyMatch(seed -> seed.reached() && seed.isOf(node));
+    }
+
+    /** Returns the address under which this node is listed. */
+    public Optional<NodeAddress> ownEntry() {
+        return seeds.stream().filter(this::isSelf).map(seed -> seed.seed().address()).findFirst();
+    }
+
+    /** Returns the address under which this node is listed, or else the one that it announces. */
+    public NodeAddress ownAddress() {
+        return ownEntry().orElse(self.address());
+    }
+
+    public boolean hasLeader() {
+        return own.status().flatMap(ClusterView.RaftStatus::leader).isPresent();
+    }
+
+    /**
+     * Returns the nodes that the founding does not wait for, as operators told any node with the
+     * same seed list.
+     */
+    public Optional<SeedNodes> excluded() {
+        Optional<SeedNodes> all = own.excluded();
+        for (SeedStatus seed : seeds) {
+            Optional<SeedNodes> theirs =
+                    seed.report()
+                            .filter(report -> report.seeds().equals(own.seeds()))
+                            .flatMap(NodeReport::excluded);
+            if (theirs.isPresent()) {
+                all = Optional.of(all.map(nodes -> nodes.union(theirs.get())).orElse(theirs.get()));
+            }
+        }
+        return all;
+    }
+}

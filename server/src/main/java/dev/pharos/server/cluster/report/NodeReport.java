@@ -1,0 +1,234 @@
+package dev.pharos.server.cluster.report;
+
+import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.codec.ByteReader;
+import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
+import dev.pharos.server.spi.cluster.RaftRole;
+import dev.pharos.server.spi.cluster.SeedNodes;
+import dev.pharos.server.spi.log.StateMemoryLimits;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Status that each node sends to the others at regular intervals. Facts that never change are in
+ * the handshake instead.
+ *
+ * @param cluster the cluster that the node belongs to, or waits to be added to
+ * @param seeds its seed list
+ * @param source the file or setting of its seed list
+ * @param empty whether it has never stored durable data
+ * @param excluded listed nodes that the founding does not wait for, as an operator decided
+ * @param status its Raft status; absent before it takes part
+ * @param voters the voting members that it knows
+ * @param memory its memory limits; absent in reports of earlier versions, which ignore this field
+ * @param level number of its {@link FeatureLevel}; a report without one has the first level
+ * @param trouble its trouble; none in reports of earlier versions
+ * @param sentAtMillis time of its wall clock; absent before it is sent, and in reports of earlier
+ *     versions
+ * @param details absent in reports of release 0.3.0 and earlier
+ */
+public record NodeReport(
+        Optional<String> cluster,
+        SeedNodes seeds,
+        String source,
+        boolean empty,
+        Optional<SeedNodes> excluded,
+        Optional<RaftStatus> status,
+        List<NodeId> voters,
+        Optional<StateMemoryLimits> memory,
+        int level,
+        NodeTrouble trouble,
+        Optional<Long> sentAtMillis,
+        Optional<NodeDetails> details) {
+    private static final int VERSION = 1;
+
+    public NodeReport {
+        voters = List.copyOf(voters);
+    }
+
+    /** Creates the report of a node of this version. */
+    public NodeReport(
+            Optional<String> cluster,
+            SeedNodes seeds,
+            String source,
+            boolean empty,
+            Optional<SeedNodes> excluded,
+            Optional<RaftStatus> status,
+            List<NodeId> voters,
+            Optional<StateMemoryLimits> memory) {
+        this(
+                cluster,
+                seeds,
+                source,
+                empty,
+                excluded,
+                status,
+                voters,
+                memory,
+                FeatureLevel.CURRENT.number(),
+                NodeTrouble.NONE,
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    public NodeReport withTrouble(NodeTrouble now) {
+        return with(status, now, sentAtMillis, details);
+    }
+
+    public NodeReport withDetails(Optional<NodeDetails> now) {
+        return with(status, trouble, sentAtMillis, now);
+    }
+
+    NodeReport sentAt(long millis) {
+        return with(status, trouble, Optional.of(millis), details);
+    }
+
+    private NodeReport with(
+            Optional<RaftStatus> newStatus,
+            NodeTrouble newTrouble,
+            Optional<Long> sent,
+            Optional<NodeDetails> newDetails) {
+        return new NodeReport(
+                cluster,
+                seeds,
+                source,
+                empty,
+                excluded,
+                newStatus,
+                voters,
+                memory,
+                level,
+                newTrouble,
+                sent,
+                newDetails);
+    }
+
+    /**
+     * Returns whether two reports differ only in numbers that change all the time, such as the
+     * applied index.
+     */
+    boolean isSimilarTo(NodeReport other) {
+        return withoutCounters().equals(other.withoutCounters());
+    }
+
+    private NodeReport withoutCounters() {
+        Optional<RaftStatus> rough =
+                status.map(
+                        now ->
+                                new RaftStatus(
+                                        now.role(),
+                                        0,
+                                        Optional.empty(),
+                                        now.leader(),
+                                        0,
+                                        Duration.ZERO,
+                                        Duration.ZERO));
+        return with(rough, trouble, Optional.empty(), details.map(NodeDetails::withoutCounters));
+    }
+
+    public byte[] encode() {
+        ByteWriter out = new ByteWriter();
+        out.int32(VERSION);
+        out.optional(cluster, ByteWriter::text);
+        out.text(seeds.toString());
+        out.text(source);
+        out.flag(empty);
+        out.optional(excluded, (o, nodes) -> o.text(nodes.toString()));
+        out.optional(status, NodeReport::write);
+        out.each(voters, (o, id) -> o.text(id.value()));
+        out.optional(memory, NodeReport::write);
+        out.int32(level);
+        out.text(trouble.kind().name());
+        out.text(trouble.text());
+        out.optional(sentAtMillis, ByteWriter::int64);
+        out.optional(details, NodeDetails::write);
+        return out.toBytes();
+    }
+
+    private static void write(ByteWriter out, RaftStatus status) {
+        out.text(status.role().name());
+        out.int64(status.term());
+        out.optional(status.votedFor(), (o, id) -> o.text(id.value()));
+        out.optional(status.leader(), (o, id) -> o.text(id.value()));
+        out.int64(status.applied());
+        out.int64(status.electionDue().toMillis());
+        out.int64(status.heartbeatDue().toMillis());
+    }
+
+    private static void write(ByteWriter out, StateMemoryLimits memory) {
+        out.int64(memory.configs());
+        out.int64(memory.history());
+        out.int64(memory.naming());
+    }
+
+    /** Fails: {@code RuntimeException} if the message is invalid or its version is unknown. */
+    public static NodeReport decode(byte[] message) {
+        ByteReader in = new ByteReader(ByteBuffer.wrap(message));
+        int version = in.int32();
+        if (version != VERSION) {
+            throw in.broken("a report of version " + version + " (expected: " + VERSION + ")");
+        }
+        return new NodeReport(
+                in.optional(ByteReader::text),
+                nodes(in),
+                in.text(),
+                in.flag(),
+                in.optional(NodeReport::nodes),
+                in.optional(NodeReport::raftStatus),
+                in.each(NodeReport::id),
+                in.hasMore() ? in.optional(NodeReport::memory) : Optional.empty(),
+                in.hasMore() ? in.int32() : FeatureLevel.FIRST.number(),
+                in.hasMore() ? trouble(in) : NodeTrouble.NONE,
+                in.hasMore() ? in.optional(ByteReader::int64) : Optional.empty(),
+                in.hasMore() ? in.optional(NodeDetails::read) : Optional.empty());
+    }
+
+    /** A kind of a later release counts as the worst one. */
+    private static NodeTrouble trouble(ByteReader in) {
+        String name = in.text();
+        NodeTrouble.Kind kind =
+                Stream.of(NodeTrouble.Kind.values())
+                        .filter(one -> one.name().equals(name))
+                        .findFirst()
+                        .orElse(NodeTrouble.Kind.LOG);
+        return new NodeTrouble(kind, in.text());
+    }
+
+    private static SeedNodes nodes(ByteReader in) {
+        return SeedNodes.parse(in.text(), "a report", 0);
+    }
+
+    private static StateMemoryLimits memory(ByteReader in) {
+        return new StateMemoryLimits(in.int64(), in.int64(), in.int64());
+    }
+
+    private static NodeId id(ByteReader in) {
+        return new NodeId(in.text());
+    }
+
+    private static RaftStatus raftStatus(ByteReader in) {
+        return new RaftStatus(
+                role(in),
+                in.int64(),
+                in.optional(NodeReport::id),
+                in.optional(NodeReport::id),
+                in.int64(),
+                Duration.ofMillis(in.int64()),
+                Duration.ofMillis(in.int64()));
+    }
+
+    private static RaftRole role(ByteReader in) {
+        String name = in.text();
+        for (RaftRole role : RaftRole.values()) {
+            if (role.name().equals(name)) {
+                return role;
+            }
+        }
+        throw in.broken("the unknown role " + name);
+    }
+}

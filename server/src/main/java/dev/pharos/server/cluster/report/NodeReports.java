@@ -1,0 +1,171 @@
+package dev.pharos.server.cluster.report;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.transport.Handshake;
+import dev.pharos.server.cluster.transport.PeerConnections;
+import dev.pharos.server.cluster.transport.PeerProblem;
+import dev.pharos.server.cluster.transport.PeerStatus;
+import dev.pharos.server.cluster.transport.PeerTarget;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
+import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.SeedNode;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Exchanges status reports between nodes, and keeps the latest one of each. Thread: any. */
+public final class NodeReports implements PeerLink.MessageHandler {
+    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
+    private static final byte[] NOTHING = {};
+    private static final int KEPT_MAX = 256;
+
+    private final NodeRuntime runtime;
+    private final PeerConnections connections;
+    private final int portOffset;
+    private final Duration maxAge;
+    private final Runnable changed;
+    private final Map<NodeId, ReceivedReport> receivedReports = new ConcurrentHashMap<>();
+
+    private record ReceivedReport(NodeReport report, long atMillis) {}
+
+    /**
+     * Creates an empty collection.
+     *
+     * @param portOffset distance from a node's HTTP port to its peer port
+     * @param maxAge how long a report is valid
+     * @param changed runs when the report of a node differs from its previous one
+     */
+    public NodeReports(
+            NodeRuntime runtime,
+            PeerConnections connections,
+            int portOffset,
+            Duration maxAge,
+            Runnable changed) {
+        this.runtime = runtime;
+        this.connections = connections;
+        this.portOffset = portOffset;
+        this.maxAge = maxAge;
+        this.changed = changed;
+    }
+
+    public void start() {
+        connections.handle(PeerLink.Topic.MEMBERSHIP, this);
+    }
+
+    @Override
+    public CompletionStage<byte[]> answer(NodeId from, byte[] message) {
+        try {
+            NodeReport report = NodeReport.decode(message);
+            if (receivedReports.size() >= KEPT_MAX) {
+                long since = runtime.steadyMillis() - maxAge.toMillis();
+                receivedReports.values().removeIf(one -> one.atMillis < since);
+            }
+            if (receivedReports.size() < KEPT_MAX || receivedReports.containsKey(from)) {
+                ReceivedReport before =
+                        receivedReports.put(
+                                from, new ReceivedReport(report, runtime.steadyMillis()));
+                if (before == null || !before.report.isSimilarTo(report)) {
+                    changed.run();
+                }
+            }
+        } catch (RuntimeException e) { // a peer may send anything
+            LOG.warn("invalid report of node={}: {}", from, e.getMessage());
+        }
+        return CompletableFuture.completedStage(NOTHING);
+    }
+
+    /** Sets the addresses at which to look for nodes. */
+    public void setSeeds(Collection<SeedNode> seeds) {
+        connections.setTargets(
+                seeds.stream()
+                        .map(seed -> new PeerTarget(seed.address(), seed.peerPort(portOffset)))
+                        .toList());
+    }
+
+    /** Sends this node's report to all reachable nodes. */
+    public void broadcast(NodeReport own) {
+        byte[] message = own.sentAt(runtime.millis()).encode();
+        for (PeerStatus status : connections.status()) {
+            if (status.reached()) {
+                status.handshake()
+                        .ifPresent(
+                                node ->
+                                        connections.send(
+                                                node.id(), PeerLink.Topic.MEMBERSHIP, message));
+            }
+        }
+    }
+
+    /** Returns the latest report of a node, if it is still valid. */
+    public Optional<NodeReport> of(NodeId node) {
+        long since = runtime.steadyMillis() - maxAge.toMillis();
+        return Optional.ofNullable(receivedReports.get(node))
+                .filter(one -> one.atMillis >= since)
+                .map(ReceivedReport::report);
+    }
+
+    /** Returns the latest report of each node, however old. */
+    public Map<NodeId, NodeReport> lastReports() {
+        Map<NodeId, NodeReport> all = new TreeMap<>();
+        receivedReports.forEach((node, one) -> all.put(node, one.report));
+        return all;
+    }
+
+    /** Returns the last reported Raft status of each node, however old. */
+    public Map<NodeId, RaftStatus> raftStatuses() {
+        Map<NodeId, RaftStatus> all = new TreeMap<>();
+        receivedReports.forEach(
+                (node, one) -> one.report.status().ifPresent(status -> all.put(node, status)));
+        return all;
+    }
+
+    /** Returns the status of the node at each of these entries, in the same order. */
+    public List<SeedStatus> statuses(Collection<SeedNode> seeds, Predicate<Handshake> isSelf) {
+        List<PeerStatus> status = connections.status();
+        return seeds.stream().map(seed -> statuses(seed, status, isSelf)).toList();
+    }
+
+    private SeedStatus statuses(
+            SeedNode seed, List<PeerStatus> status, Predicate<Handshake> isSelf) {
+        return status.stream()
+                .filter(one -> one.target().entry().equals(seed.address()))
+                .findFirst()
+                .map(one -> statusOf(seed, one, isSelf))
+                .orElseGet(() -> unseen(seed));
+    }
+
+    private SeedStatus statusOf(SeedNode seed, PeerStatus status, Predicate<Handshake> isSelf) {
+        Optional<NodeReport> report =
+                status.reached()
+                        ? status.handshake().flatMap(node -> of(node.id()))
+                        : Optional.empty();
+        boolean self = status.handshake().filter(isSelf).isPresent();
+        return new SeedStatus(
+                seed,
+                status.handshake(),
+                status.reached(),
+                status.sinceMillis(),
+                self ? PeerProblem.NONE : status.problem(),
+                report);
+    }
+
+    private SeedStatus unseen(SeedNode seed) {
+        return new SeedStatus(
+                seed,
+                Optional.empty(),
+                false,
+                runtime.steadyMillis(),
+                PeerProblem.UNTRIED,
+                Optional.empty());
+    }
+}

@@ -1,0 +1,147 @@
+package dev.pharos.server.cluster.seed;
+
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.cluster.SeedNode;
+import dev.pharos.server.spi.cluster.SeedNodes;
+import dev.pharos.server.spi.finding.FindingException;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Phrase;
+import dev.pharos.server.text.LookalikeCharacters;
+import dev.pharos.server.text.TextLines;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Reads the seed list once. Blocks while host names are resolved. */
+public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.Resolver resolver) {
+    /**
+     * Returns the list, with its DNS name resolved if it consists of a single one.
+     *
+     * @throws IOException in one line, what is wrong with the list, and where
+     */
+    public SeedList read() throws IOException {
+        String source =
+                switch (settings.location()) {
+                    case SeedListWatcher.Location.InFile in -> in.file().toString();
+                    case SeedListWatcher.Location.InKey in -> in.key();
+                };
+        String text = LookalikeCharacters.ascii(text());
+        SeedNodes seeds;
+        try {
+            seeds = SeedNodes.parse(text, source, settings.standardPort());
+            if (seeds.seeds().stream().anyMatch(SeedNode::isLoopback)) {
+                requireUnmixed(seeds, source);
+            }
+        } catch (FaultException e) {
+            throw new FindingException(
+                    FindingKind.LIST_UNUSABLE.at(source, String.valueOf(e.getMessage())));
+        }
+        SeedNode first = seeds.seeds().getFirst();
+        return seeds.seeds().size() == 1 && first.isDnsName() && !isOnlyThisNode(first)
+                ? named(first, source)
+                : new SeedList(
+                        seeds,
+                        source,
+                        Optional.empty(),
+                        Optional.empty(),
+                        SeedNodes.repeatedEntries(text, settings.standardPort()));
+    }
+
+    /**
+     * Returns whether a name is that of this node, in a cluster of one. The node must keep that
+     * name: known by its IP address, it would appear twice once the list names further nodes.
+     */
+    private boolean isOnlyThisNode(SeedNode seed) {
+        return settings.size() == 1
+                && settings.ownHost().equals(Optional.of(seed.address().host()));
+    }
+
+    /** Either all nodes or none must have an address that leads every machine to itself. */
+    private void requireUnmixed(SeedNodes seeds, String source) throws FindingException {
+        List<SeedNode> here = new ArrayList<>();
+        List<SeedNode> others = new ArrayList<>();
+        for (SeedNode seed : seeds.seeds()) {
+            (leadsHere(seed, seeds, source) ? here : others).add(seed);
+        }
+        if (!others.isEmpty()) {
+            throw new FindingException(
+                    FindingKind.LOCALHOST_LISTED.at(source, here.getFirst(), Phrase.list(others)));
+        }
+    }
+
+    /**
+     * Returns whether an address leads every machine to itself. A host name may do so too, and may
+     * then be a second name for a listed node.
+     */
+    private boolean leadsHere(SeedNode seed, SeedNodes seeds, String source)
+            throws FindingException {
+        if (!seed.isDnsName()) {
+            return seed.isLoopback();
+        }
+        List<SeedNode> resolved = resolve(seed);
+        for (SeedNode one : resolved) {
+            if (seeds.find(one.address()).isPresent()) {
+                throw new FindingException(
+                        FindingKind.NODE_LISTED_TWICE.at(source, Phrase.list(List.of(one, seed))));
+            }
+        }
+        return !resolved.isEmpty() && resolved.stream().allMatch(SeedNode::isLoopback);
+    }
+
+    private List<SeedNode> resolve(SeedNode named) {
+        return resolver.addresses(named.address().host()).stream()
+                .map(host -> new NodeAddress(host, named.address().port()))
+                .map(address -> new SeedNode(address, named.peerPort()))
+                .toList();
+    }
+
+    private String text() throws IOException {
+        return switch (settings.location()) {
+            case SeedListWatcher.Location.InFile in -> text(in.file());
+            case SeedListWatcher.Location.InKey in -> in.text();
+        };
+    }
+
+    private static String text(Path file) throws IOException {
+        TextLines lines;
+        try {
+            lines = TextLines.of(Files.readAllBytes(file));
+        } catch (NoSuchFileException e) {
+            throw new IOException(
+                    file
+                            + " is missing: it lists the nodes of the cluster, one HOST:PORT per"
+                            + " line (to run a single node: -m standalone)",
+                    e);
+        } catch (IOException e) {
+            throw new IOException(file + " cannot be read: " + e.getMessage(), e);
+        }
+        OptionalInt damaged = lines.firstWithNul();
+        if (damaged.isPresent()) {
+            throw new IOException(
+                    file
+                            + " line "
+                            + damaged.getAsInt()
+                            + ": NUL characters in the line (expected: text; a crash may have"
+                            + " damaged the file, so check that it is complete)");
+        }
+        return lines.text();
+    }
+
+    /**
+     * Reads a list that is a single DNS name. The name may still lack some nodes, and the others
+     * must not found a cluster without them.
+     */
+    private SeedList named(SeedNode seed, String source) {
+        String name = seed.address().host();
+        List<SeedNode> found = resolve(seed);
+        SeedNodes nodes = new SeedNodes(found.isEmpty() ? List.of(seed) : found);
+        SeedList.DnsName resolved = new SeedList.DnsName(name, found.size(), settings.size());
+        return new SeedList(nodes, source, Optional.of(resolved), Optional.empty());
+    }
+}

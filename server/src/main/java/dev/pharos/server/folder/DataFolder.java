@@ -1,0 +1,434 @@
+package dev.pharos.server.folder;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import dev.pharos.server.diagnosis.LockOwner;
+import dev.pharos.server.diagnosis.PortOwner;
+import dev.pharos.server.files.AtomicFile;
+import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.spi.finding.FindingException;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.spi.finding.Phrase;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Data folder of a node, locked against other nodes while it is open. */
+public final class DataFolder implements AutoCloseable {
+    /** Name of a subfolder that exists while a restore is incomplete. */
+    public static final String RESTORING = "restoring";
+
+    /** Name of the file with the persistent cluster state. */
+    public static final String CLUSTER_STATE = "cluster";
+
+    /** Name of the file that says which store a node uses when its settings leave that open. */
+    public static final String STORE = "store";
+
+    /** Content of the file {@link #STORE} for a node with a database. */
+    public static final String STORE_DATABASE = "database";
+
+    private static final String NODE_ID = "node-id";
+    private static final String OPERATOR_TOKEN = "operator-token";
+    private static final String OPERATOR_CERTIFICATE = "operator-certificate";
+    private static final String LOCK = "pharos.lock";
+    private static final String LOCAL_URL = "asked at ";
+    private static final int NOTE_MAX = 1024;
+
+    /**
+     * Behind the note, because Windows lets no other process read locked bytes. Earlier releases
+     * lock the whole file, and so this byte too.
+     */
+    private static final long LOCKED_BYTE = NOTE_MAX;
+
+    private static final int ATTEMPTS_MAX = 10;
+    private static final long RETRY_NANOS = 20_000_000;
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
+
+    private final Path path;
+    private final FileChannel lock;
+
+    private DataFolder(Path path, FileChannel lock) {
+        this.path = path;
+        this.lock = lock;
+    }
+
+    /**
+     * Creates the folder if necessary and locks it.
+     *
+     * @throws IOException when another node runs on it, or it cannot be written
+     */
+    public static DataFolder open(Path path) throws IOException {
+        FileChannel lock;
+        try {
+            Files.createDirectories(path);
+            lock = FileChannel.open(path.resolve(LOCK), CREATE, READ, WRITE);
+        } catch (IOException e) {
+            throw new FindingException(notWritable(path, e));
+        }
+        DataFolder folder = new DataFolder(path.toRealPath(), lock);
+        if (!folder.acquireLock()) {
+            Finding locked = locked(folder.path, folder.note(), FindingKind.FOLDER_LOCKED);
+            lock.close();
+            throw new FindingException(locked);
+        }
+        folder.write("pid " + ProcessHandle.current().pid());
+        return folder;
+    }
+
+    /** Returns whether {@link #open} has failed because another process holds the folder. */
+    public static boolean isTaken(Exception failure) {
+        return failure instanceof FindingException known
+                && known.finding().name().equals(FindingKind.FOLDER_LOCKED.code());
+    }
+
+    /**
+     * Returns why {@link #open} would fail, for a folder whose node does not answer. Changes
+     * nothing.
+     */
+    public static Optional<Finding> check(Path path) {
+        Path file = path.resolve(LOCK);
+        try {
+            if (Files.exists(file)) {
+                try (FileChannel channel = FileChannel.open(file, READ, WRITE)) {
+                    if (!isFree(channel)) {
+                        String note = text(channel).lines().findFirst().orElse("");
+                        return Optional.of(locked(path, note, FindingKind.NODE_SILENT));
+                    }
+                }
+            }
+            Path existing = nearestExisting(path);
+            if (!Files.isDirectory(existing)) {
+                throw new FileSystemException(existing.toString(), null, "Not a directory");
+            }
+            existing.getFileSystem().provider().checkAccess(existing, AccessMode.WRITE);
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(notWritable(path, e));
+        }
+    }
+
+    /**
+     * Returns the finding of a held lock. Its note may be missing, or that of a killed node, if
+     * another program holds it.
+     *
+     * @param ofNode the kind if the note is that of the holder
+     */
+    private static Finding locked(Path path, String note, FindingKind ofNode) {
+        Path file = path.resolve(LOCK);
+        Optional<Phrase> other =
+                LockOwner.find(file)
+                        .filter(owner -> !(note + ",").startsWith("pid " + owner.pid() + ","))
+                        .map(PortOwner::describe);
+        if (other.isEmpty() && !note.isEmpty()) {
+            return ofNode.at(path, note);
+        }
+        Phrase unknown =
+                new Phrase(
+                        "`fuser -v {file}`, run as root, names it",
+                        "以 root 身份执行 `fuser -v {file}` 可查看");
+        return FindingKind.NODE_SILENT.at(path, other.orElse(unknown.with(file)));
+    }
+
+    /** Returns the path if it exists, or else the nearest one above it that does. */
+    public static Path nearestExisting(Path path) {
+        Path absolute = path.toAbsolutePath();
+        Path parent = absolute.getParent();
+        return parent == null || Files.exists(absolute) ? absolute : nearestExisting(parent);
+    }
+
+    private static Finding notWritable(Path path, IOException failure) {
+        String reason =
+                switch (failure) {
+                    case FileSystemException refusal when refusal.getReason() != null ->
+                            refusal.getReason();
+                    case AccessDeniedException _ -> "Permission denied";
+                    case FileAlreadyExistsException _ -> "Not a directory";
+                    default -> failure.toString();
+                };
+        return FindingKind.FOLDER_NOT_WRITABLE.at(path, reason);
+    }
+
+    public Path path() {
+        return path;
+    }
+
+    /** Returns the folder of the replicated log and its snapshots. */
+    public Path log() {
+        return log(path);
+    }
+
+    /** Like {@link #log()}, for a folder that is not open. */
+    public static Path log(Path path) {
+        return path.resolve("raft");
+    }
+
+    /** Returns the file with the persistent cluster state. */
+    public Path clusterState() {
+        return path.resolve(CLUSTER_STATE);
+    }
+
+    /** Returns the file with a copy of the configurations that a database has. */
+    public Path configCopy() {
+        return configCopy(path);
+    }
+
+    /** Like {@link #configCopy()}, for a folder that is not open. */
+    public static Path configCopy(Path path) {
+        return path.resolve("configurations");
+    }
+
+    /** Returns the file with the accounts that a database has too. */
+    public Path commonAccounts() {
+        return path.resolve("accounts");
+    }
+
+    /** Returns the file with the snapshot of ephemeral instances. */
+    public Path ephemeralSnapshot() {
+        return path.resolve("instances");
+    }
+
+    /**
+     * Returns the id of this node, which stays the same while the folder exists, whatever the
+     * address. The first start generates it.
+     *
+     * @throws IOException when the id or the log that belongs to it is missing
+     */
+    public String nodeId(RandomGenerator random) throws IOException {
+        Optional<String> stored = storedNodeId(path);
+        if (stored.isPresent()) {
+            return stored.get();
+        }
+        String id = newId(random);
+        Files.createDirectories(
+                log()); // durable before the id, so that an id without log always means loss
+        FileUtils.sync(path);
+        setNodeId(id);
+        return id;
+    }
+
+    /**
+     * Returns the id in a folder; empty before its first start. Changes nothing.
+     *
+     * @throws IOException as {@link #nodeId} does
+     */
+    public static Optional<String> storedNodeId(Path path) throws IOException {
+        if (Files.exists(path.resolve(RESTORING))) {
+            throw new FindingException(FindingKind.RESTORE_UNFINISHED.at(path));
+        }
+        Path file = path.resolve(NODE_ID);
+        if (!Files.exists(file)) {
+            if (FileUtils.hasFiles(log(path))) {
+                throw damaged(path, file + " is missing beside " + log(path));
+            }
+            return Optional.empty();
+        }
+        if (!Files.isDirectory(log(path))) {
+            throw damaged(path, log(path) + " is missing beside " + file);
+        }
+        String id = new String(Files.readAllBytes(file), UTF_8).strip();
+        if (!ID.matcher(id).matches()) {
+            throw damaged(path, file + " contains no node id (expected: 16 hex digits)");
+        }
+        return Optional.of(id);
+    }
+
+    private static IOException damaged(Path path, String reason) {
+        return new FindingException(FindingKind.FOLDER_DAMAGED.at(path, reason));
+    }
+
+    /**
+     * Generates the token with which the command line may do everything on this node, because its
+     * user can read the file. It is valid until the next start.
+     */
+    public String makeOperatorToken() throws IOException {
+        String token = ClusterSecretFile.random();
+        AtomicFile.writeSecret(path, OPERATOR_TOKEN, token);
+        return token;
+    }
+
+    /** Returns that token; empty if there is none, or this user cannot read it. */
+    public static Optional<String> operatorToken(Path path) {
+        try {
+            return Optional.of(Files.readString(path.resolve(OPERATOR_TOKEN), UTF_8).strip());
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Writes the certificate and key that the command line presents to this node. */
+    public void writeOperatorCertificate(String pem) throws IOException {
+        AtomicFile.writeSecret(path, OPERATOR_CERTIFICATE, pem);
+    }
+
+    /** Returns the file with that certificate; empty if the node has not needed it. */
+    public static Optional<Path> operatorCertificate(Path path) {
+        return Optional.of(path.resolve(OPERATOR_CERTIFICATE)).filter(Files::isReadable);
+    }
+
+    public static String newId(RandomGenerator random) {
+        return HexFormat.of().toHexDigits(random.nextLong());
+    }
+
+    /** Returns whether a node has ever stored data here. */
+    public boolean hasData() {
+        return Files.exists(log()) || Files.exists(path.resolve(NODE_ID));
+    }
+
+    /** Sets the id of the node of this folder. Durable on return. */
+    public void setNodeId(String id) throws IOException {
+        AtomicFile.write(path, NODE_ID, id);
+    }
+
+    /**
+     * Writes the node's addresses into the lock file, for scripts and for the error of a second
+     * start.
+     *
+     * @param localUrl URL for the command line on this machine
+     */
+    public void writeAddresses(String addresses, String localUrl) throws IOException {
+        write(
+                "pid "
+                        + ProcessHandle.current().pid()
+                        + ", "
+                        + addresses
+                        + "\n"
+                        + LOCAL_URL
+                        + localUrl);
+    }
+
+    /**
+     * Returns the URL of the node that runs on a folder.
+     *
+     * @return empty when no node runs there; the lock decides, because a killed node leaves its
+     *     note
+     * @throws IOException when the node is not ready yet or the file cannot be read
+     */
+    public static Optional<String> runningNodeUrl(Path path) throws IOException {
+        Optional<String> note = runningNodeNote(path);
+        if (note.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> lines = note.get().lines().toList();
+        if (lines.size() < 2 || !lines.get(1).startsWith(LOCAL_URL)) {
+            throw new IOException(
+                    "the node on " + path + " is not ready yet: " + String.join(", ", lines));
+        }
+        return Optional.of(lines.get(1).substring(LOCAL_URL.length()));
+    }
+
+    /**
+     * Returns what the node that runs on a folder has noted, beginning with its pid; empty if none
+     * runs.
+     */
+    public static Optional<String> runningNodeNote(Path path) throws IOException {
+        Path file = path.resolve(LOCK);
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try (FileChannel channel = FileChannel.open(file, READ)) {
+            return isFree(channel) ? Optional.empty() : Optional.of(text(channel));
+        } catch (FileSystemException e) {
+            throw new IOException(
+                    file
+                            + " cannot be read"
+                            + reason(e)
+                            + " (expected: a node of this user; --server HOST:PORT reaches any"
+                            + " other)",
+                    e);
+        }
+    }
+
+    /** Clears the note and releases the lock. */
+    @Override
+    public void close() throws IOException {
+        lock.truncate(0);
+        lock.close();
+    }
+
+    /**
+     * Locks the folder. Retries for a moment, because the command line locks it briefly to see
+     * whether a node runs.
+     */
+    private boolean acquireLock() throws IOException {
+        for (int i = 0; i < ATTEMPTS_MAX; i++) {
+            if (tryLock() != null) {
+                return true;
+            }
+            LockSupport.parkNanos(RETRY_NANOS);
+        }
+        return false;
+    }
+
+    private @Nullable FileLock tryLock() throws IOException {
+        try {
+            return lock.tryLock(LOCKED_BYTE, 1, false);
+        } catch (OverlappingFileLockException _) {
+            return null; // locked by another node in this process
+        }
+    }
+
+    /** Returns whether no node holds the lock. */
+    private static boolean isFree(FileChannel channel) throws IOException {
+        try (FileLock mine = channel.tryLock(LOCKED_BYTE, 1, true)) {
+            return mine != null;
+        } catch (OverlappingFileLockException _) {
+            return false; // locked by a node in this process
+        }
+    }
+
+    private void write(String line) throws IOException {
+        ByteBuffer bytes = UTF_8.encode(line + "\n");
+        int length = bytes.remaining();
+        lock.write(bytes, 0);
+        lock.truncate(length); // after the write, so that readers never find an empty file
+    }
+
+    /** Returns the system's reason for a failure, if the exception has one. */
+    private static String reason(IOException e) {
+        boolean hasReason = e instanceof FileSystemException refusal && refusal.getReason() != null;
+        return hasReason ? ": " + ((FileSystemException) e).getReason() : "";
+    }
+
+    private static String text(FileChannel channel) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(NOTE_MAX);
+        int length = channel.read(bytes, 0);
+        return length <= 0 ? "" : UTF_8.decode(bytes.flip()).toString().strip();
+    }
+
+    private String note() {
+        try {
+            return text(lock).lines().findFirst().orElse("");
+        } catch (IOException _) {
+            return ""; // on Windows, another program may have locked these bytes
+        }
+    }
+
+    /**
+     * Returns whether the folder has data of a node that kept its configurations in this folder.
+     */
+    public boolean hasRunWithoutDatabase() throws IOException {
+        Path mark = path().resolve(STORE);
+        return hasData()
+                && !Files.exists(configCopy())
+                && !(Files.exists(mark) && Files.readString(mark).strip().equals(STORE_DATABASE));
+    }
+}

@@ -1,0 +1,102 @@
+package dev.pharos.server.folder;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.server.bootstrap.storage.DurableLog;
+import dev.pharos.server.cluster.raft.DiskSpaceGuard;
+import dev.pharos.server.cluster.raft.SlowDiskDetector;
+import dev.pharos.server.metrics.WriteTimer;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.cluster.MemberHealth;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.FindingWatch;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.spi.finding.Findings.Finding;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Finds trouble with the disk of the data folder, and other reasons why writes are refused. */
+public final class DiskCheck {
+    private static final int MEGA = 20;
+
+    /** A disk is nearly full if less than a tenth of it is left, and less than this. */
+    private static final long PLENTY_BYTES = 1L << 30;
+
+    /** Checks for which a hiccup of a disk may last without a finding. */
+    private static final int LASTING_CHECKS = 2;
+
+    private final Path folder;
+    private final WriteTimer writes;
+    private final Supplier<Optional<Fault>> refusal;
+    private final Optional<MemberHealth> health;
+    private final SlowDiskDetector speed = new SlowDiskDetector();
+
+    DiskCheck(
+            Path folder,
+            WriteTimer writes,
+            Supplier<Optional<Fault>> refusal,
+            Optional<MemberHealth> health) {
+        this.folder = folder;
+        this.writes = writes;
+        this.refusal = refusal;
+        this.health = health;
+    }
+
+    /** Starts to report the findings of a running node, alone or in a cluster. */
+    public static FindingWatch watch(
+            NodeRuntime runtime,
+            Path folder,
+            WriteTimer writes,
+            DurableLog log,
+            Findings findings) {
+        return FindingWatch.start(
+                runtime,
+                findings,
+                LASTING_CHECKS,
+                new DiskCheck(folder, writes, log.servicesRefusal(), log.health())::run);
+    }
+
+    /** Returns the finding of a disk that is full or nearly so. The folder need not exist yet. */
+    public static Optional<Finding> space(Path folder) {
+        File disk = DataFolder.nearestExisting(folder).toFile();
+        long total = disk.getTotalSpace(); // 0 if the system does not tell
+        long free = disk.getUsableSpace();
+        long low = Math.min(PLENTY_BYTES, total / 10);
+        if (total > 0 && free < DiskSpaceGuard.SPARE_BYTES) {
+            return Optional.of(FindingKind.DISK_FULL.at(folder));
+        }
+        return free < low
+                ? Optional.of(FindingKind.DISK_NEARLY_FULL.at(folder, Math.ceilDiv(low, 1 << MEGA)))
+                : Optional.empty();
+    }
+
+    List<Finding> run() {
+        speed.sample(writes.latest());
+        List<Finding> all = new ArrayList<>();
+        space(folder).ifPresent(all::add);
+        writes.failure().ifPresent(cause -> all.add(FindingKind.DISK_FAILED.at(folder, cause)));
+        boolean isExplained =
+                all.stream().anyMatch(one -> one.kind() != FindingKind.DISK_NEARLY_FULL);
+        if (!isExplained) {
+            refusal.get()
+                    .filter(_ -> !isOnlyCatchingUp())
+                    .ifPresent(
+                            fault ->
+                                    all.add(
+                                            FindingKind.WRITES_REFUSED.at(
+                                                    "this node", fault.message())));
+        }
+        speed.slowWrite()
+                .ifPresent(write -> all.add(FindingKind.DISK_SLOW.at(folder, write.toMillis())));
+        return all;
+    }
+
+    /** A catch-up is part of each start, and ends by itself. */
+    private boolean isOnlyCatchingUp() {
+        return health.filter(member -> member.lag().isPresent() && member.diskTrouble().isEmpty())
+                .isPresent();
+    }
+}

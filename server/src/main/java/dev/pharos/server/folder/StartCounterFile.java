@@ -1,0 +1,61 @@
+package dev.pharos.server.folder;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.server.files.AtomicFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counter of the starts of a node in its data folder. It tells runs of a node apart. A lost file
+ * does no harm: peers remember earlier runs, and each run also has a random number.
+ */
+public final class StartCounterFile {
+    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
+    private static final String NAME = "starts";
+    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
+
+    private final Path folder;
+    private final Path file;
+
+    public StartCounterFile(Path folder) {
+        this.folder = folder;
+        this.file = folder.resolve(NAME);
+    }
+
+    /**
+     * Returns the number of this start, from 1; durable on return unless the disk refuses it.
+     * Blocks.
+     */
+    public long next() {
+        long number = last() + 1;
+        try {
+            AtomicFile.write(folder, NAME, Long.toString(number));
+        } catch (IOException e) {
+            LOG.warn("cannot count this start in {}: {}", file, e.toString());
+        }
+        return number;
+    }
+
+    private long last() {
+        try {
+            if (!Files.exists(file)) {
+                return 0;
+            }
+            String line = Files.readString(file, UTF_8).strip();
+            if (NUMBER.matcher(line).matches()) {
+                return Long.parseLong(line);
+            }
+            LOG.warn(
+                    "{} contains no number of starts (expected: digits); counting from 1 again",
+                    file);
+        } catch (IOException e) {
+            LOG.warn("{} cannot be read, counting starts from 1 again: {}", file, e.toString());
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,130 @@
+package dev.pharos.server.spi.cluster;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.spi.NodeAddress;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.OptionalInt;
+
+/**
+ * One node of the seed list.
+ *
+ * @param address where the node serves HTTP. The host is in lower case without a trailing dot, and
+ *     {@code localhost} becomes 127.0.0.1, so that each node has one form
+ * @param peerPort the port for other nodes, if it is not at the usual offset from the HTTP port
+ */
+public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Comparable<SeedNode> {
+    private static final String EXPECTED =
+            "HOST, HOST:PORT or [IPV6]:PORT, each with or without ?raft_port=PORT";
+    private static final String PEER_PORT = "raft_port=";
+    private static final String NAME = "[a-z0-9_]([a-z0-9._-]*[a-z0-9_])?";
+    private static final String NUMBERS = "[0-9.]+";
+    private static final String IPV4 =
+            "((25[0-5]|2[0-4]\\d|1?\\d?\\d)\\.){3}(25[0-5]|2[0-4]\\d|1?\\d?\\d)";
+    private static final String IPV6 = "[0-9a-f.]*(:[0-9a-f.]*){2,7}(%[\\w.-]+)?";
+    private static final int PORT_MAX = 65_535;
+    private static final String LOCAL = "127.0.0.1";
+
+    /**
+     * Parses one entry.
+     *
+     * @param where the entry's file and line, for error messages
+     * @param standardPort the port if the entry has none
+     * @throws FaultException if the entry is invalid, with its place and text
+     */
+    static SeedNode parse(String text, String where, int standardPort) {
+        int question = text.indexOf('?');
+        String main = question < 0 ? text : text.substring(0, question);
+        OptionalInt peerPort = OptionalInt.empty();
+        if (question >= 0) {
+            String query = text.substring(question + 1);
+            if (!query.startsWith(PEER_PORT)) {
+                throw wrong(text, where, EXPECTED);
+            }
+            String port = query.substring(PEER_PORT.length());
+            peerPort = OptionalInt.of(port(port, text, where));
+        }
+        int colon = colonBeforePort(main);
+        String host = host(colon < 0 ? main : main.substring(0, colon), text, where);
+        int port = colon < 0 ? standardPort : port(main.substring(colon + 1), text, where);
+        return new SeedNode(new NodeAddress(host, port), peerPort);
+    }
+
+    /** Two colons without brackets are an IPv6 address without a port. */
+    private static int colonBeforePort(String text) {
+        int colon = text.lastIndexOf(':');
+        boolean bracketed = text.startsWith("[");
+        if (bracketed) {
+            return colon > text.indexOf(']') ? colon : -1;
+        }
+        return colon == text.indexOf(':') ? colon : -1;
+    }
+
+    private static int port(String port, String text, String where) {
+        if (port.matches("\\d{1,5}")) {
+            int number = Integer.parseInt(port);
+            if (number >= 1 && number <= PORT_MAX) {
+                return number;
+            }
+        }
+        throw wrong(text, where, "a port in 1.." + PORT_MAX);
+    }
+
+    private static String host(String written, String text, String where) {
+        String host = written.toLowerCase(Locale.ROOT);
+        if (host.startsWith("[") && host.endsWith("]")) {
+            host = host.substring(1, host.length() - 1);
+            if (!host.matches(IPV6)) {
+                throw wrong(text, where, EXPECTED);
+            }
+            return host;
+        }
+        if (host.matches(IPV6)) {
+            return host;
+        }
+        if (host.endsWith(".")) {
+            host = host.substring(0, host.length() - 1);
+        }
+        boolean known = host.matches(NUMBERS) ? host.matches(IPV4) : host.matches(NAME);
+        if (!known) {
+            throw wrong(text, where, EXPECTED);
+        }
+        return host.equals("localhost") ? LOCAL : host;
+    }
+
+    private static FaultException wrong(String text, String where, String expected) {
+        return new FaultException(new Fault.Invalid(where, text, expected));
+    }
+
+    /** Returns whether this is a loopback address, which leads every machine to itself. */
+    public boolean isLoopback() {
+        String host = address.host();
+        return host.matches("127\\." + NUMBERS) || host.matches("(0*:)+:?0*1");
+    }
+
+    /** Returns whether the host is a DNS name, which may resolve to several addresses. */
+    public boolean isDnsName() {
+        String host = address.host();
+        return host.indexOf(':') < 0 && !host.matches(NUMBERS);
+    }
+
+    /** Returns the port for other nodes, which by default is {@code offset} from the HTTP port. */
+    public int peerPort(int offset) {
+        return peerPort.orElse(address.port() + offset);
+    }
+
+    @Override
+    public int compareTo(SeedNode other) {
+        return Comparator.comparing(SeedNode::address)
+                .thenComparingInt(seed -> seed.peerPort.orElse(0))
+                .compare(this, other);
+    }
+
+    @Override
+    public String toString() {
+        return peerPort.isEmpty()
+                ? address.toString()
+                : address + "?" + PEER_PORT + peerPort.getAsInt();
+    }
+}

@@ -1,0 +1,116 @@
+package dev.pharos.server.spi.cluster;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.spi.NodeAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Seed list: the nodes that are meant to form the cluster. Lists are equal if they name the same
+ * nodes, regardless of order and repetition.
+ *
+ * @param seeds sorted and distinct; never empty
+ */
+public record SeedNodes(List<SeedNode> seeds) {
+    private static final char COMMENT = '#';
+    private static final String SEPARATORS = "[,;\\s]+";
+
+    public SeedNodes {
+        seeds = seeds.stream().sorted().distinct().toList();
+        if (seeds.isEmpty()) {
+            throw new IllegalArgumentException("the list of nodes is empty");
+        }
+    }
+
+    /**
+     * Parses a list. Entries are separated by commas, semicolons, spaces or line breaks; a {@code
+     * #} starts a comment.
+     *
+     * @param source the file or setting, for error messages
+     * @param standardPort the port of entries that have none
+     * @throws FaultException if an entry is invalid, a node appears with two different peer ports,
+     *     or the list is empty
+     */
+    public static SeedNodes parse(String text, String source, int standardPort) {
+        TreeMap<NodeAddress, SeedNode> byAddress = new TreeMap<>();
+        String[] lines = text.split("\\R", -1);
+        for (int i = 0; i < lines.length; i++) {
+            String where = lines.length == 1 ? source : source + " line " + (i + 1);
+            for (String word : words(lines[i])) {
+                SeedNode seed = SeedNode.parse(word, where, standardPort);
+                SeedNode before = byAddress.putIfAbsent(seed.address(), seed);
+                if (before != null && !before.equals(seed)) {
+                    throw wrong(where, word, "one raft_port; the list also has " + before);
+                }
+            }
+        }
+        if (byAddress.isEmpty()) {
+            throw wrong(source, "", "at least one node, as HOST:PORT");
+        }
+        return new SeedNodes(new ArrayList<>(byAddress.values()));
+    }
+
+    /**
+     * Returns the entries, as they are written, of each node that a valid list names more than
+     * once. {@link #parse} merges them, so the cluster has fewer members than the list has entries.
+     */
+    public static List<List<String>> repeatedEntries(String text, int standardPort) {
+        Map<NodeAddress, List<String>> byAddress = new TreeMap<>();
+        for (String line : text.split("\\R", -1)) {
+            for (String word : words(line)) {
+                NodeAddress address = SeedNode.parse(word, "the list", standardPort).address();
+                byAddress.computeIfAbsent(address, _ -> new ArrayList<>()).add(word);
+            }
+        }
+        return byAddress.values().stream().filter(entries -> entries.size() > 1).toList();
+    }
+
+    /** Returns a list of one node. */
+    public static SeedNodes of(NodeAddress address) {
+        return new SeedNodes(List.of(new SeedNode(address, OptionalInt.empty())));
+    }
+
+    private static List<String> words(String line) {
+        int comment = line.indexOf(COMMENT);
+        String entries = comment < 0 ? line : line.substring(0, comment);
+        List<String> words = new ArrayList<>();
+        for (String word : entries.replace("\uFEFF", "").split(SEPARATORS, -1)) {
+            if (!word.isEmpty()) {
+                words.add(word);
+            }
+        }
+        return words;
+    }
+
+    private static FaultException wrong(String where, String text, String expected) {
+        return new FaultException(new Fault.Invalid(where, text, expected));
+    }
+
+    /** Returns the entry with this address. */
+    public Optional<SeedNode> find(NodeAddress address) {
+        return seeds.stream().filter(seed -> seed.address().equals(address)).findFirst();
+    }
+
+    /** Returns the union of both lists. Where both have an address, this list's entry is kept. */
+    public SeedNodes union(SeedNodes other) {
+        List<SeedNode> all = new ArrayList<>(seeds);
+        for (SeedNode seed : other.seeds) {
+            if (find(seed.address()).isEmpty()) {
+                all.add(seed);
+            }
+        }
+        return new SeedNodes(all);
+    }
+
+    /** Returns the list on one line, in the form that {@link #parse} reads. */
+    @Override
+    public String toString() {
+        return seeds.stream().map(SeedNode::toString).collect(Collectors.joining(","));
+    }
+}

@@ -1,0 +1,121 @@
+package dev.pharos.server.spi.finding;
+
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.finding.Findings.Finding;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Checks for some findings once a second, and reports those that last. Findings that a check no
+ * longer returns are withdrawn; one that gives way to another at its place stays until that one is
+ * reported, so that lasting trouble never looks resolved.
+ *
+ * <p>Thread: checks run as tasks, one at a time, and may block.
+ */
+public final class FindingWatch implements AutoCloseable {
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private final NodeRuntime runtime;
+    private final Findings findings;
+    private final int checksNeeded;
+    private final Supplier<List<Finding>> check;
+    private Map<List<String>, Seen> seen = Map.of();
+    private Map<List<String>, Finding> reported = Map.of();
+    private volatile boolean closed;
+
+    /** A finding, and the number of checks in a row that have returned it. */
+    private record Seen(Finding finding, long checks) {}
+
+    private FindingWatch(
+            NodeRuntime runtime,
+            Findings findings,
+            int checksNeeded,
+            Supplier<List<Finding>> check) {
+        this.runtime = runtime;
+        this.findings = findings;
+        this.checksNeeded = checksNeeded;
+        this.check = check;
+    }
+
+    /**
+     * Starts the checks.
+     *
+     * @param checksNeeded checks in a row after which a finding is reported
+     */
+    public static FindingWatch start(
+            NodeRuntime runtime,
+            Findings findings,
+            int checksNeeded,
+            Supplier<List<Finding>> check) {
+        FindingWatch watch = new FindingWatch(runtime, findings, checksNeeded, check);
+        runtime.tasks().execute(watch::run);
+        return watch;
+    }
+
+    private void run() {
+        if (closed) {
+            return;
+        }
+        Map<List<String>, Seen> now = new LinkedHashMap<>();
+        Instant time = Instant.ofEpochMilli(runtime.millis());
+        for (Finding finding : check.get()) {
+            List<String> key = List.of(finding.name(), finding.place());
+            Seen before = seen.getOrDefault(key, new Seen(continued(finding), 0));
+            now.putIfAbsent(
+                    key,
+                    new Seen(
+                            finding.withSince(before.finding.since().orElse(time)),
+                            before.checks + 1));
+        }
+        report(now);
+        seen = now;
+        runtime.after(INTERVAL, runtime.tasks(), this::run);
+    }
+
+    /** Returns a new finding with the time of the reported one that it continues, if any. */
+    private Finding continued(Finding finding) {
+        return reported.values().stream()
+                .filter(
+                        old ->
+                                old.place().equals(finding.place())
+                                        && finding.kind().continues(old.kind()))
+                .flatMap(old -> old.since().stream())
+                .findFirst()
+                .map(finding::withSince)
+                .orElse(finding);
+    }
+
+    private void report(Map<List<String>, Seen> now) {
+        Map<List<String>, Finding> next = new LinkedHashMap<>();
+        Set<String> awaitedPlaces = new HashSet<>();
+        now.forEach(
+                (key, one) -> {
+                    if (one.checks >= checksNeeded || reported.containsKey(key)) {
+                        findings.report(one.finding);
+                        next.put(key, one.finding);
+                    } else {
+                        awaitedPlaces.add(one.finding.place());
+                    }
+                });
+        reported.forEach(
+                (key, old) -> {
+                    if (awaitedPlaces.contains(old.place())) {
+                        next.putIfAbsent(key, old);
+                    } else if (!next.containsKey(key)) {
+                        findings.withdraw(old.kind(), old.place());
+                    }
+                });
+        reported = next;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

@@ -1,0 +1,34 @@
+package dev.pharos.server.storage;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerLink.Topic;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Messages without content by which a node tells the others that the database has new changes, so
+ * that they do not wait for their next poll. A hint may get lost. Nodes that do not know this topic
+ * drop it, as all one-way messages of unknown topics.
+ *
+ * @param others ids of the other nodes
+ */
+public record ChangeHints(PeerLink link, Supplier<List<NodeId>> others) {
+    private static final byte[] NOTHING = {};
+
+    public void onReceive(Runnable action) {
+        link.handle(
+                Topic.DATABASE_CHANGE,
+                (_, _) -> {
+                    action.run();
+                    return CompletableFuture.completedStage(NOTHING);
+                });
+    }
+
+    public void send() {
+        others.get().stream()
+                .filter(link::reaches)
+                .forEach(node -> link.send(node, Topic.DATABASE_CHANGE, NOTHING));
+    }
+}

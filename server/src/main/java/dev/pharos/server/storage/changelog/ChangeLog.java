@@ -1,0 +1,336 @@
+package dev.pharos.server.storage.changelog;
+
+import dev.pharos.core.config.CommitStamp;
+import dev.pharos.core.config.ConfigCommand;
+import dev.pharos.server.storage.CommandCodec;
+import dev.pharos.server.storage.connection.ColumnZone;
+import dev.pharos.server.storage.connection.ResultRow;
+import dev.pharos.server.storage.connection.Row;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.WriteBatch;
+import dev.pharos.server.storage.mysql.SqlFailures;
+import dev.pharos.server.storage.tables.Tables;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Our own tables: {@code pharos_change} has a row for each command, and {@code pharos_state} the
+ * newest revision. A writer locks that row until it commits, so revisions rise in the order of the
+ * commits and have no gaps.
+ */
+public final class ChangeLog {
+    /** Commands stay this long, for nodes that were away. */
+    private static final int KEPT_HOURS = 2;
+
+    /** Row of {@code pharos_state} that exists once a data folder was copied. */
+    private static final int TAKEN_OVER = 2;
+
+    /** Row of {@code pharos_state} with the number of the last history row that was copied. */
+    private static final int COPIED_HISTORY = 3;
+
+    private static final int DELETED_AT_ONCE = 1_000;
+
+    /** Condition that the server is not set to read-only. New versions have words for numbers. */
+    private static final String IS_WRITABLE = "CONCAT(@@global.read_only) IN ('0', 'OFF')";
+
+    /** Position in the log: the newest revision, and the operation that made it. */
+    public record Position(long revision, Optional<UUID> operation) {}
+
+    /** Position in the log of the database with this id. */
+    public record Observed(long databaseId, Position position) {}
+
+    /**
+     * Locked end of the log.
+     *
+     * @param nowMillis time of the database, in whole seconds as its columns are
+     */
+    public record Head(long revision, long nowMillis) {}
+
+    /** One command. */
+    public record Change(UUID operation, ConfigCommand command, CommitStamp stamp) {}
+
+    private final CommandCodec codec;
+
+    public ChangeLog(CommandCodec codec) {
+        this.codec = codec;
+    }
+
+    /** Returns the position at the end of the log. */
+    public Position end(Session session) throws SQLException {
+        return observe(session, "s.revision").position();
+    }
+
+    /**
+     * Returns the newest revision with the operation of {@code revision}, which shows whether the
+     * database still has the change that a node applied last.
+     */
+    public Observed check(Session session, long revision) throws SQLException {
+        return observe(session, Long.toString(revision));
+    }
+
+    /** Returns the operations of all revisions from this one on that the log still has. */
+    public Map<Long, UUID> operations(Session session, long first) throws SQLException {
+        Map<Long, UUID> all = new HashMap<>();
+        session.each(
+                "SELECT revision, operation_id FROM pharos_change WHERE revision >= ?",
+                row -> all.put(row.number(1), uuid(row.bytes(2)).orElseThrow()),
+                first);
+        return all;
+    }
+
+    /** Returns the oldest revision that the log still has; 0 if it is empty. */
+    public long oldest(Session session) throws SQLException {
+        return session.query("SELECT MIN(revision) FROM pharos_change", row -> row.number(1))
+                .getFirst();
+    }
+
+    private static Observed observe(Session session, String revision) throws SQLException {
+        return stateRow(
+                session.query(
+                        "SELECT s.revision, c.operation_id, i.revision FROM pharos_state s LEFT"
+                                + " JOIN pharos_change c ON c.revision = "
+                                + revision
+                                + " LEFT JOIN pharos_state i ON i.id = "
+                                + DatabaseIdentity.ID_ROW
+                                + " WHERE s.id = 1",
+                        row ->
+                                new Observed(
+                                        row.number(3),
+                                        new Position(row.number(1), uuid(row.bytes(2))))));
+    }
+
+    private static <T> T stateRow(List<T> found) throws SQLException {
+        if (found.isEmpty()) {
+            throw SqlFailures.incomplete("its table pharos_state is empty");
+        }
+        return found.getFirst();
+    }
+
+    /** Returns the revision of an operation, if it was committed. */
+    public Optional<Long> find(Session session, UUID operation) throws SQLException {
+        return session
+                .query(
+                        "SELECT revision FROM pharos_change WHERE operation_id = ?",
+                        row -> row.number(1),
+                        (Object) bytes(operation))
+                .stream()
+                .findFirst();
+    }
+
+    /** Returns whether the configurations of a data folder have been copied. */
+    public boolean hasTakenOver(Session session) throws SQLException {
+        return hasMark(session, TAKEN_OVER);
+    }
+
+    public void rememberTakeOver(Session session) throws SQLException {
+        mark(session, TAKEN_OVER);
+    }
+
+    private static boolean hasMark(Session session, int id) throws SQLException {
+        return !session.query("SELECT id FROM pharos_state WHERE id = " + id, row -> row.number(1))
+                .isEmpty();
+    }
+
+    private static void mark(Session session, int id) throws SQLException {
+        session.update(
+                "INSERT IGNORE INTO pharos_state (id, script, revision) VALUES (" + id + ", 0, 0)");
+        session.commit();
+    }
+
+    /** Returns the last history row that was copied from a data folder; 0 if there is none. */
+    public long copiedHistory(Session session) throws SQLException {
+        return session
+                .query(
+                        "SELECT revision FROM pharos_state WHERE id = " + COPIED_HISTORY,
+                        row -> row.number(1))
+                .stream()
+                .findFirst()
+                .orElse(0L);
+    }
+
+    /** Marks all history rows as copied from a data folder. */
+    public void rememberCopiedHistory(WriteBatch batch) {
+        batch.add(
+                "INSERT IGNORE INTO pharos_state (id, script, revision) SELECT "
+                        + COPIED_HISTORY
+                        + ", 0, MAX(nid) FROM his_config_info");
+    }
+
+    /** Locks the end of the log until the transaction ends. */
+    public Head lock(Session session) throws SQLException {
+        return lock(session, List.of());
+    }
+
+    /** As above; runs other queries in the same round trip, once the log is locked. */
+    public Head lock(Session session, List<Session.Query> others) throws SQLException {
+        List<Head> head = new ArrayList<>();
+        List<Session.Query> all = new ArrayList<>();
+        all.add(
+                new Session.Query(
+                        "SELECT revision, UNIX_TIMESTAMP(), "
+                                + IS_WRITABLE
+                                + " FROM pharos_state WHERE id = 1 FOR UPDATE",
+                        List.of(),
+                        row -> {
+                            requireWritable(row.number(3));
+                            head.add(new Head(row.number(1), row.number(2) * 1000));
+                        }));
+        all.addAll(others);
+        session.queryTogether(all);
+        return stateRow(head);
+    }
+
+    /**
+     * Adds a command.
+     *
+     * @param written ids of the rows that it writes
+     */
+    public void append(
+            WriteBatch batch, UUID operation, ConfigCommand command, Tables.Written written) {
+        batch.append(
+                "pharos_change",
+                new Row()
+                        .with("revision", written.revision())
+                        .with("operation_id", bytes(operation))
+                        .with("config_id", written.id())
+                        .with("history_id", written.row())
+                        .time("gmt_create", written.atMillis(), ColumnZone.OF_DATABASE)
+                        .with("command", codec.encode(command)));
+    }
+
+    /** Replaces a command by one with the same effect. */
+    public void replace(WriteBatch batch, long revision, ConfigCommand command) {
+        batch.add(
+                "UPDATE pharos_change SET command = ?, gmt_create = gmt_create WHERE revision = ?",
+                codec.encode(command),
+                revision);
+    }
+
+    /** Sets the newest revision, before the commit. */
+    public void advance(WriteBatch batch, long revision) {
+        batch.add("UPDATE pharos_state SET revision = ? WHERE id = 1", revision);
+    }
+
+    /** Leaves out a revision. All nodes find the gap, and read the tables again. Commits. */
+    public void skip(Session session) throws SQLException {
+        WriteBatch batch = new WriteBatch();
+        advance(batch, lock(session).revision() + 1);
+        batch.commit(session);
+    }
+
+    /** Writes without a change. Fails: if the database is read-only. */
+    public void probe(Session session) throws SQLException {
+        List<Long> isWritable =
+                session.send(
+                        List.of(
+                                new WriteBatch.Statement(
+                                        "UPDATE pharos_state SET revision = revision WHERE id = 1",
+                                        List.of()),
+                                new WriteBatch.Statement("SELECT " + IS_WRITABLE, List.of())));
+        requireWritable(isWritable.getFirst());
+    }
+
+    /** Fails: if the database is read-only. */
+    public static void requireWritable(Session session) throws SQLException {
+        if (!isWritable(session)) {
+            throw SqlFailures.readOnly();
+        }
+    }
+
+    /** Returns whether the server is not set to read-only. */
+    public static boolean isWritable(Session session) throws SQLException {
+        return session.query("SELECT " + IS_WRITABLE, row -> row.number(1)).getFirst() != 0;
+    }
+
+    /** An administrator could write to a replica, which its master would never hear of. */
+    private static void requireWritable(long isWritable) throws SQLException {
+        if (isWritable == 0) {
+            throw SqlFailures.readOnly();
+        }
+    }
+
+    /**
+     * Sets the newest revision to that of the last change, if it is behind, as after the restore of
+     * some tables only. Commits then.
+     */
+    public void repair(Session session) throws SQLException {
+        List<Long> behind =
+                session.query(
+                        "SELECT c.last FROM pharos_state s JOIN (SELECT MAX(revision) AS last FROM"
+                                + " pharos_change) c ON s.revision < c.last WHERE s.id = 1",
+                        row -> row.number(1));
+        if (!behind.isEmpty()) {
+            session.update(
+                    "UPDATE pharos_state SET revision = ? WHERE id = 1 AND revision < ?",
+                    behind.getFirst(),
+                    behind.getFirst());
+            session.commit();
+        }
+    }
+
+    public interface ChangeConsumer {
+        void accept(Change change) throws SQLException;
+    }
+
+    /** Passes on all changes after a revision, in their order. */
+    public void after(Session session, long revision, ChangeConsumer consumer) throws SQLException {
+        session.each(
+                "SELECT revision, operation_id, config_id, history_id,"
+                        + " UNIX_TIMESTAMP(gmt_create), command FROM pharos_change"
+                        + " WHERE revision > ? ORDER BY revision",
+                row ->
+                        consumer.accept(
+                                new Change(
+                                        uuid(row.bytes(2)).orElseThrow(),
+                                        decode(row),
+                                        new CommitStamp(
+                                                row.number(1),
+                                                row.number(3),
+                                                row.number(4),
+                                                row.millis(5)))),
+                revision);
+    }
+
+    private ConfigCommand decode(ResultRow row) throws SQLException {
+        try {
+            return codec.decode(row.bytes(6));
+        } catch (IOException e) {
+            throw new SQLException(
+                    "change " + row.number(1) + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** Deletes some old changes. Returns whether there may be more. */
+    public boolean purge(Session session) throws SQLException {
+        int count =
+                session.update(
+                        "DELETE FROM pharos_change WHERE gmt_create < NOW() - INTERVAL "
+                                + KEPT_HOURS
+                                + " HOUR AND revision < ? ORDER BY revision LIMIT "
+                                + DELETED_AT_ONCE,
+                        end(session).revision());
+        return count == DELETED_AT_ONCE;
+    }
+
+    private static byte[] bytes(UUID id) {
+        return ByteBuffer.allocate(2 * Long.BYTES)
+                .putLong(id.getMostSignificantBits())
+                .putLong(id.getLeastSignificantBits())
+                .array();
+    }
+
+    private static Optional<UUID> uuid(byte[] bytes) {
+        if (bytes.length != 2 * Long.BYTES) {
+            return Optional.empty();
+        }
+        ByteBuffer buffer = ByteBuffer.wrap(bytes);
+        return Optional.of(new UUID(buffer.getLong(), buffer.getLong()));
+    }
+}

@@ -1,0 +1,33 @@
+package dev.pharos.server.storage.changelog;
+
+import dev.pharos.core.config.PublicationReceipt;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.WriteBatch;
+import java.sql.SQLException;
+
+/** Row of {@code pharos_state} with the {@link PublicationReceipt}; earlier releases ignore it. */
+public final class ReceiptRow {
+
+    private static final int ID = 6;
+
+    private ReceiptRow() {}
+
+    /** Reads the receipt. Order: while the change log is locked. */
+    public static PublicationReceipt read(Session session) throws SQLException {
+        return session
+                .query(
+                        "SELECT revision, script FROM pharos_state WHERE id = " + ID,
+                        row -> new PublicationReceipt(row.number(1), row.number(2) != 0))
+                .stream()
+                .findFirst()
+                .orElse(PublicationReceipt.NONE);
+    }
+
+    public static void write(WriteBatch batch, PublicationReceipt receipt) {
+        batch.add(
+                "REPLACE INTO pharos_state (id, revision, script) VALUES (?, ?, ?)",
+                ID,
+                receipt.number(),
+                receipt.isApplied() ? 1 : 0);
+    }
+}

@@ -1,0 +1,115 @@
+package dev.pharos.server.storage.changelog;
+
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.mysql.SqlFailures;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * Creates and upgrades our own tables, by numbered scripts that run once each. The tables of Nacos
+ * stay as they are.
+ */
+public final class SchemaMigrations {
+    private static final String LOCK = "pharos tables";
+    private static final int LOCK_SECONDS = 20;
+
+    /** Statements of each script. A node may die between two of them, and the next one repeats. */
+    private static final List<List<String>> SCRIPTS =
+            List.of(
+                    List.of(
+                            """
+                            CREATE TABLE IF NOT EXISTS pharos_change (
+                              revision bigint NOT NULL PRIMARY KEY,
+                              operation_id binary(16) NOT NULL,
+                              config_id bigint NOT NULL,
+                              history_id bigint NOT NULL,
+                              gmt_create datetime NOT NULL,
+                              command longblob NOT NULL,
+                              UNIQUE KEY uk_operation (operation_id)
+                            ) ENGINE=InnoDB\
+                            """,
+                            """
+                            CREATE TABLE IF NOT EXISTS pharos_state (
+                              id tinyint NOT NULL PRIMARY KEY,
+                              script int NOT NULL,
+                              revision bigint NOT NULL
+                            ) ENGINE=InnoDB\
+                            """,
+                            "INSERT IGNORE INTO pharos_state (id, script, revision)"
+                                    + " VALUES (1, 1, 0)"));
+
+    private SchemaMigrations() {}
+
+    /**
+     * Runs the scripts that are missing.
+     *
+     * @throws IOException if the account may not; the message has the statements
+     */
+    public static void create(Session session, TableColumns columns)
+            throws SQLException, IOException {
+        if (script(session, columns) >= SCRIPTS.size()) {
+            return;
+        }
+        ChangeLog.requireWritable(session);
+        long locked =
+                session.query("SELECT GET_LOCK(?, ?)", row -> row.number(1), LOCK, LOCK_SECONDS)
+                        .getFirst();
+        if (locked != 1) {
+            throw new SQLException("another node is changing the tables");
+        }
+        try {
+            int done = script(session, TableColumns.read(session));
+            for (int next = done; next < SCRIPTS.size(); next++) {
+                run(session, next);
+            }
+        } finally {
+            session.query("SELECT RELEASE_LOCK(?)", row -> row.number(1), LOCK);
+        }
+    }
+
+    /** Returns whether our tables are there, in any version. */
+    public static boolean hasRun(Session session, TableColumns columns) throws SQLException {
+        return script(session, columns) > 0;
+    }
+
+    /** Returns whether no script is missing. */
+    public static boolean isComplete(Session session, TableColumns columns) throws SQLException {
+        return script(session, columns) >= SCRIPTS.size();
+    }
+
+    private static int script(Session session, TableColumns columns) throws SQLException {
+        return columns.has("pharos_state") && columns.has("pharos_change")
+                ? session
+                        .query(
+                                "SELECT script FROM pharos_state WHERE id = 1",
+                                row -> (int) row.number(1))
+                        .stream()
+                        .findFirst()
+                        .orElse(0)
+                : 0;
+    }
+
+    private static void run(Session session, int script) throws SQLException, IOException {
+        try {
+            for (String statement : SCRIPTS.get(script)) {
+                session.update(statement);
+            }
+            session.update("UPDATE pharos_state SET script = ? WHERE id = 1", script + 1);
+            session.commit();
+        } catch (SQLException e) {
+            if (!SqlFailures.isDenied(e)) {
+                throw e;
+            }
+            throw new IOException(
+                    "the account may not create tables in the database: "
+                            + SqlFailures.message(e)
+                            + " (expected: an administrator runs these statements there, then"
+                            + " start again)\n\n"
+                            + String.join(";\n\n", SCRIPTS.get(script))
+                            + ";\n",
+                    e);
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package dev.pharos.server.storage.commandlog;
+
+import dev.pharos.server.storage.changelog.ChangeLog;
+import dev.pharos.server.storage.connection.Session;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Changes that this node has applied last, with which it finds out what a database has lost that
+ * went back in time. Thread: one at a time.
+ */
+final class AppliedChanges {
+    private static final int KEPT_MAX = 1_000;
+    private static final int NAMED_MAX = 10;
+
+    private final Deque<Applied> latest = new ArrayDeque<>();
+
+    private record Applied(long revision, UUID operation, String subject) {}
+
+    /**
+     * Changes that are no longer in the database.
+     *
+     * @param first first revision
+     * @param last last revision that this node had applied
+     * @param subjects configurations and namespaces that they had changed, the last ten
+     */
+    record Lost(long first, long last, List<String> subjects) {
+        /** Returns the revisions in words. */
+        String revisions() {
+            return first == last ? "revision " + last : "revisions " + first + " to " + last;
+        }
+    }
+
+    void add(ChangeLog.Change change) {
+        if (latest.size() == KEPT_MAX) {
+            latest.removeFirst();
+        }
+        latest.addLast(
+                new Applied(
+                        change.stamp().revision(),
+                        change.operation(),
+                        Submission.subjects(change.command()).stream()
+                                .findFirst()
+                                .map(Object::toString)
+                                .orElse("")));
+    }
+
+    void clear() {
+        latest.clear();
+    }
+
+    /**
+     * Returns the changes that the database no longer has.
+     *
+     * @param applied newest revision that this node has applied
+     * @param present newest revision of the database
+     */
+    Optional<Lost> lost(Session session, ChangeLog changes, long applied, long present)
+            throws SQLException {
+        long oldest = latest.isEmpty() ? applied : latest.getFirst().revision();
+        Map<Long, UUID> there = changes.operations(session, oldest);
+        long common =
+                latest.stream()
+                        .filter(one -> one.operation().equals(there.get(one.revision())))
+                        .mapToLong(Applied::revision)
+                        .max()
+                        .orElse(Math.min(present, oldest - 1));
+        List<String> subjects =
+                latest.reversed().stream()
+                        .filter(one -> one.revision() > common && !one.subject().isEmpty())
+                        .map(Applied::subject)
+                        .distinct()
+                        .limit(NAMED_MAX)
+                        .toList();
+        return common < applied
+                ? Optional.of(new Lost(common + 1, applied, subjects))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,100 @@
+package dev.pharos.server.storage.commandlog;
+
+import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.model.Fault;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.store.ClusterStore;
+import dev.pharos.server.storage.changelog.ChangeLog;
+import dev.pharos.server.storage.changelog.DatabaseIdentity;
+import dev.pharos.server.storage.changelog.SchemaMigrations;
+import dev.pharos.server.storage.connection.ReloadRefusedException;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.recovery.ReloadGuard;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Checks that the database that this node is connected to is the cluster's store. It only reads, so
+ * a node with a wrong URL leaves nothing in that database.
+ *
+ * <p>Thread: the log's.
+ */
+final class ClusterStoreCheck {
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private final NodeRuntime runtime;
+    private final ClusterStore cluster;
+    private final ChangeLog changes;
+    private final ReloadGuard guard;
+    private long checkedNanos;
+
+    ClusterStoreCheck(
+            NodeRuntime runtime, ClusterStore cluster, ChangeLog changes, ReloadGuard guard) {
+        this.runtime = runtime;
+        this.cluster = cluster;
+        this.changes = changes;
+        this.guard = guard;
+    }
+
+    /**
+     * Checks a new connection. Fails: if this node must not use the database.
+     *
+     * @param served the configurations that this node serves, for the finding
+     */
+    void require(Session session, TableColumns columns, Supplier<ConfigState.Snapshot> served)
+            throws SQLException {
+        boolean hasOurTables = SchemaMigrations.hasRun(session, columns);
+        ClusterStore.Database<SQLException> database =
+                position -> hasOurTables && contains(session, position);
+        compare(database);
+        if (cluster.isReplacingDatabase()
+                && !database.contains(ClusterStore.Position.start(guard.knownId()))) {
+            throw guard.holdReplaced(served.get());
+        }
+    }
+
+    /**
+     * Repeats the check once a second.
+     *
+     * @param applied the last change that this node has read from the database
+     */
+    void repeatIfDue(Session session, ClusterStore.Position applied) throws SQLException {
+        if (runtime.nanos() - checkedNanos >= INTERVAL.toNanos()) {
+            compare(position -> position.equals(applied) || contains(session, position));
+        }
+    }
+
+    private void compare(ClusterStore.Database<SQLException> database) throws SQLException {
+        checkedNanos = runtime.nanos();
+        cluster.compare(database);
+        Optional<Fault.Unavailable> refusal = cluster.refusal();
+        if (refusal.isPresent()) {
+            guard.release(); // its finding would advise a write-back into the wrong database
+            throw new ReloadRefusedException(refusal.get().cause(), refusal.get().remedy());
+        }
+    }
+
+    private boolean contains(Session session, ClusterStore.Position position) throws SQLException {
+        session.rollback(); // an earlier snapshot may be older than the member's report
+        try {
+            DatabaseIdentity identity = DatabaseIdentity.read(session);
+            if (identity.id() != position.databaseId()) {
+                return identity.succeeds(position.databaseId());
+            }
+            ChangeLog.Position here = changes.check(session, position.revision()).position();
+            boolean isOtherChange =
+                    here.operation().isPresent()
+                            && position.operation().isPresent()
+                            && !here.operation().equals(position.operation());
+            // A read-only server is accepted even if it lacks the change. It may be a replica that
+            // is behind, and this node cannot write anything wrong into it.
+            return (here.revision() >= position.revision() && !isOtherChange)
+                    || !ChangeLog.isWritable(session);
+        } finally {
+            session.rollback();
+        }
+    }
+}

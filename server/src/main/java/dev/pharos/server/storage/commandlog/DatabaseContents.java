@@ -1,0 +1,144 @@
+package dev.pharos.server.storage.commandlog;
+
+import static dev.pharos.server.spi.StageFailures.await;
+
+import dev.pharos.core.config.ConfigCommand;
+import dev.pharos.core.config.ConfigCommand.Publish;
+import dev.pharos.core.config.ConfigCommand.ReplaceContents;
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigOutcome;
+import dev.pharos.core.config.ContentMapping;
+import dev.pharos.core.config.Replacements;
+import dev.pharos.core.config.Replacements.Replacement;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.spi.store.ContentStore;
+import dev.pharos.server.storage.changelog.ChangeLog;
+import dev.pharos.server.storage.connection.Connector;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.connection.WriteBatch;
+import dev.pharos.server.storage.mysql.SqlFailures;
+import dev.pharos.server.storage.tables.ContentTable;
+import java.sql.SQLException;
+import java.util.function.BiConsumer;
+
+/**
+ * Contents in the database, and in this node's copy of it. Current versions are replaced by a
+ * command, which all nodes follow; the history and the change log beside it, to keep the lock
+ * short.
+ */
+record DatabaseContents(MysqlLog log, Connector connector, ChangeLog changes, LocalCopyWriter copy)
+        implements ContentStore {
+    private interface Work {
+        void in(Session session) throws SQLException;
+    }
+
+    @Override
+    public void forEach(BiConsumer<ConfigKey, ConfigContent> consumer) {
+        run(
+                session -> {
+                    TableColumns columns = TableColumns.read(session);
+                    for (ContentTable table : ContentTable.ofCurrent(columns)) {
+                        table.forEach(session, (_, key, content) -> consumer.accept(key, content));
+                    }
+                    ContentTable.ofHistory(columns)
+                            .forEach(session, (_, key, content) -> consumer.accept(key, content));
+                    changes.after(
+                            session,
+                            0,
+                            change ->
+                                    map(
+                                            change.command(),
+                                            (key, content) -> {
+                                                consumer.accept(key, content);
+                                                return content;
+                                            }));
+                });
+    }
+
+    @Override
+    public void replace(Replacements replacements) {
+        if (await(log.append(new ReplaceContents(replacements, 0)))
+                instanceof ConfigOutcome.Refused refused) {
+            throw new FaultException(refused.fault());
+        }
+        run(
+                session -> {
+                    WriteBatch batch = new WriteBatch();
+                    changes.after(
+                            session,
+                            0,
+                            change -> {
+                                ConfigCommand now = map(change.command(), replacements);
+                                if (!now.equals(change.command())) {
+                                    changes.replace(batch, change.stamp().revision(), now);
+                                }
+                            });
+                    ContentTable.ofHistory(TableColumns.read(session))
+                            .replace(session, batch, replacements);
+                    batch.commit(session);
+                });
+    }
+
+    /** Returns a command of the change log with another form of its contents. */
+    private static ConfigCommand map(ConfigCommand command, ContentMapping mapping) {
+        return switch (command) {
+            case Publish publish when publish.key().isCipher() ->
+                    publish.with(
+                            mapping.apply(publish.key(), publish.content()), publish.expected());
+            case ReplaceContents(Replacements earlier, long atMillis) ->
+                    new ReplaceContents(
+                            new Replacements(
+                                    earlier.all().stream().map(one -> map(one, mapping)).toList()),
+                            atMillis);
+            default -> command;
+        };
+    }
+
+    private static Replacement map(Replacement one, ContentMapping mapping) {
+        return new Replacement(
+                one.key(),
+                one.md5(),
+                mapping.apply(one.key(), ConfigContent.of(one.text(), "", "")).text());
+    }
+
+    @Override
+    public void eraseReplaced() {
+        await(log.barrier());
+        if (!copy.save()) {
+            throw new FaultException(
+                    new Fault.Unavailable(
+                            "this node's copy of the configurations is not written yet",
+                            "Pharos tries again by itself"));
+        }
+    }
+
+    /** Reads with SHOW, because later versions of MySQL may drop the variable. */
+    private static boolean logsStatements(Session session) throws SQLException {
+        return session.query("SHOW VARIABLES LIKE 'binlog_format'", row -> row.text(2))
+                .contains("STATEMENT");
+    }
+
+    private void run(Work work) {
+        try (Session session = connector.open(() -> {})) {
+            // Without locks on the gaps between rows, so that new history can be written meanwhile.
+            // InnoDB refuses writes under READ COMMITTED if binlog_format is STATEMENT.
+            if (!logsStatements(session)) {
+                session.update("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
+            }
+            session.update("SET SESSION wait_timeout = 60");
+            session.commit();
+            work.in(session);
+        } catch (SQLException e) {
+            throw new FaultException(
+                    new Fault.Unavailable(
+                            "the database "
+                                    + connector.place()
+                                    + " refuses: "
+                                    + SqlFailures.message(e),
+                            "Pharos tries again by itself"));
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package dev.pharos.server.storage.commandlog;
+
+import dev.pharos.core.config.ConfigCommand.PurgeHistory;
+import dev.pharos.server.storage.changelog.ChangeLog;
+import dev.pharos.server.storage.connection.Connector;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.mysql.SqlFailures;
+import dev.pharos.server.storage.tables.HistoryTable;
+import java.sql.SQLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes old history and old changes from the database, in small steps beside the writes of all
+ * nodes. Thread: any; blocks.
+ */
+final class HistoryPurger implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
+
+    private final Connector connector;
+    private final ChangeLog changes;
+    private volatile boolean closed;
+
+    private interface Step {
+        /** Returns whether there may be more to delete. */
+        boolean run() throws SQLException;
+    }
+
+    HistoryPurger(Connector connector, ChangeLog changes) {
+        this.connector = connector;
+        this.changes = changes;
+    }
+
+    void purge(PurgeHistory command) {
+        long ageMillis = command.atMillis() - command.beforeMillis();
+        try (Session session = connector.open(() -> {})) {
+            HistoryTable history = new HistoryTable(TableColumns.read(session));
+            repeat(session, () -> history.purge(session, ageMillis));
+            repeat(session, () -> changes.purge(session));
+        } catch (SQLException e) {
+            LOG.warn("old history stays in the database: {}", SqlFailures.message(e));
+        }
+    }
+
+    private void repeat(Session session, Step step) throws SQLException {
+        boolean hasMore = true;
+        while (hasMore && !closed) {
+            hasMore = step.run();
+            session.commit();
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

@@ -1,0 +1,92 @@
+package dev.pharos.server.storage.commandlog;
+
+import dev.pharos.core.config.ConfigState;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.store.ConfigReplica;
+import dev.pharos.server.storage.LocalCopy;
+import dev.pharos.server.storage.changelog.DatabaseIdentity;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the copy of the configurations on the disk of this node, from which it starts while the
+ * database is away. Thread: any; blocks.
+ */
+final class LocalCopyWriter implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    private final NodeRuntime runtime;
+    private final Optional<LocalCopy> file;
+    private final ConfigReplica replica;
+    private final ChangeApplier applier;
+    private volatile boolean hasStarted;
+    private volatile boolean closed;
+    private Version saved = new Version(DatabaseIdentity.NONE, 0, -1);
+
+    private record Version(long databaseId, int loads, long revision) {}
+
+    LocalCopyWriter(
+            NodeRuntime runtime,
+            Optional<LocalCopy> file,
+            ConfigReplica replica,
+            ChangeApplier applier) {
+        this.runtime = runtime;
+        this.file = file;
+        this.replica = replica;
+        this.applier = applier;
+    }
+
+    boolean hasStarted() {
+        return hasStarted;
+    }
+
+    boolean exists() {
+        return file.isPresent() && file.get().exists();
+    }
+
+    /** Saves now, and changes at regular intervals from then on. */
+    void start() {
+        hasStarted = true;
+        runtime.tasks().execute(this::saveRegularly);
+    }
+
+    private void saveRegularly() {
+        if (!closed) {
+            save();
+            runtime.after(INTERVAL, runtime.tasks(), this::saveRegularly);
+        }
+    }
+
+    /** Returns whether the copy is current afterwards. */
+    synchronized boolean save() {
+        if (file.isEmpty() || !hasStarted || !applier.isCurrent()) {
+            return file.isEmpty();
+        }
+        try {
+            int loads = applier.loads();
+            long databaseId = applier.databaseId(); // before the state, which may be newer
+            ConfigState.Snapshot state = replica.snapshot().toCompletableFuture().join();
+            Version version = new Version(databaseId, loads, state.counters().revision());
+            if (!version.equals(saved)) {
+                file.get().save(new LocalCopy.Saved(state, databaseId));
+                saved = version;
+            }
+            return true;
+        } catch (CompletionException | IOException e) {
+            LOG.warn("the configurations cannot be copied to this node's disk: {}", e.toString());
+            return false;
+        }
+    }
+
+    /** Saves the last changes. */
+    @Override
+    public void close() {
+        closed = true;
+        save();
+    }
+}

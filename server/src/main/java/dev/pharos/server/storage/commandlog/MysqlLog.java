@@ -1,0 +1,623 @@
+package dev.pharos.server.storage.commandlog;
+
+import dev.pharos.core.config.ConfigCommand;
+import dev.pharos.core.config.ConfigCommand.PurgeHistory;
+import dev.pharos.core.config.ConfigOutcome;
+import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.FindingWatch;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.spi.log.CatchUpStatus;
+import dev.pharos.server.spi.log.CommitHandler;
+import dev.pharos.server.spi.store.ClusterStore;
+import dev.pharos.server.spi.store.ConfigReplica;
+import dev.pharos.server.spi.store.ContentStore;
+import dev.pharos.server.spi.store.NacosAccounts;
+import dev.pharos.server.spi.store.SafeguardStore;
+import dev.pharos.server.storage.ChangeHints;
+import dev.pharos.server.storage.CommandCodec;
+import dev.pharos.server.storage.CommonAccounts;
+import dev.pharos.server.storage.ConflictPolicy;
+import dev.pharos.server.storage.LocalCopy;
+import dev.pharos.server.storage.MysqlSettings;
+import dev.pharos.server.storage.changelog.ChangeLog;
+import dev.pharos.server.storage.changelog.DatabaseIdentity;
+import dev.pharos.server.storage.changelog.SafeguardTable;
+import dev.pharos.server.storage.changelog.SchemaMigrations;
+import dev.pharos.server.storage.connection.Connector;
+import dev.pharos.server.storage.connection.ReloadRefusedException;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.mysql.SqlFailures;
+import dev.pharos.server.storage.recovery.DataFolderImport;
+import dev.pharos.server.storage.recovery.DatabaseRecovery;
+import dev.pharos.server.storage.recovery.ReloadGuard;
+import dev.pharos.server.storage.tables.AccountTables;
+import dev.pharos.server.storage.tables.MysqlHistoryStore;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntConsumer;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Log of commands for configurations and namespaces that a MySQL database orders. One thread writes
+ * the commands of this node in groups, and applies those of all nodes in the order of their
+ * revisions.
+ *
+ * <p>Fails: as {@link dev.pharos.server.spi.log.CommandLog}. While the database is away, writes are
+ * refused with its own reason.
+ */
+public final class MysqlLog implements CatchUpStatus, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
+    private static final Fault STOPPING =
+            new Fault.Unavailable("this node is stopping", "try another one");
+
+    /** Time between two attempts to connect. */
+    private static final Duration RETRY = Duration.ofMillis(500);
+
+    private static final Duration WATCH = Duration.ofMillis(100);
+
+    /**
+     * Time that the caller of a change that was sent waits while the database is silent. Clients
+     * wait for 3 s.
+     */
+    private static final Duration SILENT_MAX = Duration.ofMillis(2500);
+
+    /** Trouble with the database becomes a finding after it has lasted for this many checks. */
+    private static final int LASTING_CHECKS = 2;
+
+    private static final Duration START_MAX = Duration.ofMinutes(2);
+    private static final Duration CLOSE_MAX = Duration.ofSeconds(1);
+
+    private final NodeRuntime runtime;
+    private final Dependencies dependencies;
+
+    /** Address that the thread of the log uses or tries. */
+    private final Connector connector;
+
+    /** Address that has taken writes last, for all others. */
+    private final Connector writable;
+
+    private final DatabaseStatus status;
+    private final FindingWatch findingWatch;
+    private final SubmissionQueue queue;
+    private final ChangeLog changes;
+    private final ReloadGuard guard;
+    private final ClusterStoreCheck storeCheck;
+    private final SwitchOverWatch switchOver;
+    private final ChangeApplier applier;
+    private final DatabaseRecovery recovery;
+    private final GroupWriter writer;
+    private final ExternalChangeScanner scanner;
+    private final HistoryPurger purger;
+    private final LocalCopyWriter copy;
+    private final Duration writeTimeout;
+    private final Duration poll;
+    private final Semaphore signal = new Semaphore(0);
+    private final PendingBarriers barriers = new PendingBarriers();
+    private final CompletableFuture<Void> opened = new CompletableFuture<>();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private volatile Optional<ChangeHints> hints = Optional.empty();
+    private final AtomicLong hintsReceived = new AtomicLong();
+
+    /** Number of hints whose changes have been read. */
+    private volatile long hintsFollowed;
+
+    private volatile IntConsumer connectionListener = _ -> {};
+
+    /** Whether the server of the present connection has taken a write. */
+    private boolean hasWritten;
+
+    /** Whether that server has become read-only since. */
+    private boolean isDemoted;
+
+    private volatile boolean closed;
+
+    /**
+     * Parts of the node that the log works with.
+     *
+     * @param handler applies the commands
+     * @param replica state that {@code handler} changes, replaced when the tables are read
+     * @param copy copy on the disk; absent: the node has no configurations while the database is
+     *     away at its start
+     * @param findings receives trouble with the database, and changes that it has lost
+     * @param cluster decides whether the database is the cluster's store
+     */
+    public record Dependencies(
+            CommitHandler handler,
+            ConfigReplica replica,
+            CommandCodec codec,
+            Optional<LocalCopy> copy,
+            Findings findings,
+            ClusterStore cluster) {}
+
+    private MysqlLog(NodeRuntime runtime, MysqlSettings settings, Dependencies dependencies) {
+        this.runtime = runtime;
+        this.dependencies = dependencies;
+        this.connector = new Connector(settings.databases());
+        this.writable = new Connector(settings.databases(), dependencies.cluster());
+        this.status = new DatabaseStatus(runtime);
+        this.queue = new SubmissionQueue(settings.waitingMax(), settings.waitingBytesMax());
+        this.changes = new ChangeLog(dependencies.codec());
+        this.guard =
+                new ReloadGuard(
+                        dependencies.copy(), dependencies.findings(), dependencies.replica());
+        this.applier = new ChangeApplier(runtime, dependencies, changes, guard);
+        this.recovery =
+                new DatabaseRecovery(
+                        new Connector(settings.databases(), dependencies.cluster()),
+                        changes,
+                        applier,
+                        guard,
+                        this);
+        this.storeCheck = new ClusterStoreCheck(runtime, dependencies.cluster(), changes, guard);
+        this.switchOver = new SwitchOverWatch(runtime, connector);
+        this.writer = new GroupWriter(applier, changes, status);
+        this.scanner =
+                new ExternalChangeScanner(runtime, writable, this, dependencies.replica(), changes);
+        this.purger = new HistoryPurger(writable, changes);
+        this.copy =
+                new LocalCopyWriter(runtime, dependencies.copy(), dependencies.replica(), applier);
+        this.writeTimeout = settings.writeTimeout();
+        this.poll = settings.poll();
+        this.findingWatch =
+                FindingWatch.start(
+                        runtime,
+                        dependencies.findings(),
+                        LASTING_CHECKS,
+                        () -> status.finding().stream().toList());
+    }
+
+    /**
+     * Reads the configurations from the database. If it is away, the copy on the disk is used and
+     * the database is tried again in the background.
+     *
+     * @throws IOException with one line that says what an operator must change
+     */
+    public static MysqlLog start(
+            NodeRuntime runtime, MysqlSettings settings, Dependencies dependencies)
+            throws IOException {
+        MysqlLog log = open(runtime, settings, dependencies);
+        try {
+            log.awaitState();
+        } catch (IOException e) {
+            log.close();
+            throw e;
+        }
+        return log;
+    }
+
+    /** Starts to read the database in the background, see {@link #awaitState}. */
+    public static MysqlLog open(
+            NodeRuntime runtime, MysqlSettings settings, Dependencies dependencies) {
+        MysqlLog log = new MysqlLog(runtime, settings, dependencies);
+        dependencies.cluster().watch(log::progress);
+        // Not a virtual thread: each of the many short waits for the database would cost two more
+        // switches of threads.
+        runtime.loop("database").execute(log::run);
+        log.watch();
+        log.switchOver.start();
+        return log;
+    }
+
+    /**
+     * Waits until the configurations are read. If the database is away, the copy on the disk is
+     * used. Order: once, before other calls.
+     *
+     * @throws IOException with one line that says what an operator must change
+     */
+    public void awaitState() throws IOException {
+        try {
+            opened.get(START_MAX.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (TimeoutException _) { // it goes on in the background
+        } catch (ExecutionException e) {
+            throw new IOException(StageFailures.cause(e).getMessage(), e);
+        }
+        applier.serveCopy();
+        scanner.start();
+    }
+
+    /** Tells the other nodes of changes from now on, and listens to theirs. */
+    public void exchange(ChangeHints with) {
+        with.onReceive(
+                () -> {
+                    hintsReceived.incrementAndGet();
+                    signal.release();
+                });
+        hints = Optional.of(with);
+    }
+
+    /** Makes the store of former versions follow this log to another server from now on. */
+    public void reconnectOnServerChange(MysqlHistoryStore history) {
+        connectionListener = history::reconnect;
+    }
+
+    /** Returns the accounts in the tables of a Nacos. */
+    public NacosAccounts accounts(CommonAccounts common) {
+        return new AccountTables(writable, common, guard::isHolding);
+    }
+
+    public SafeguardStore safeguards() {
+        return new SafeguardTable(writable, this::refusal);
+    }
+
+    /** Returns the contents in the tables, for their conversion. */
+    public ContentStore contents() {
+        return new DatabaseContents(this, writable, changes, copy);
+    }
+
+    /** Returns the decisions about a database that has lost configurations. */
+    public DatabaseRecovery recovery() {
+        return recovery;
+    }
+
+    /** Returns why writes are refused now; absent if they are accepted. */
+    public Optional<Fault> refusal() {
+        return status.refusal();
+    }
+
+    public CompletionStage<ConfigOutcome> append(ConfigCommand command) {
+        CompletableFuture<ConfigOutcome> reply = new CompletableFuture<>();
+        Submission one = new Submission(command, UUID.randomUUID(), reply, runtime.nanos(), false);
+        Optional<Fault> refusal = closed ? Optional.of(STOPPING) : status.refusal();
+        if (refusal.isPresent()) {
+            one.refuse(refusal.get());
+        } else {
+            queue.add(one);
+            signal.release();
+        }
+        if (command instanceof PurgeHistory purge) {
+            var _ = reply.thenAcceptAsync(_ -> purger.purge(purge), runtime.tasks());
+        }
+        return reply;
+    }
+
+    /** Completes once this node has applied every change that any node has acknowledged. */
+    public CompletionStage<Void> barrier() {
+        Optional<Fault> refusal = closed ? Optional.of(STOPPING) : Optional.empty();
+        if (refusal.isPresent()) {
+            return CompletableFuture.failedStage(new FaultException(refusal.get()));
+        }
+        CompletionStage<Void> reply = barriers.add();
+        signal.release();
+        return reply;
+    }
+
+    @Override
+    public Optional<Fault> staleReason() {
+        return applier.hasState() ? Optional.empty() : status.refusal();
+    }
+
+    @Override
+    public Optional<Fault> incompleteReason() {
+        return applier.isCurrent() && !isHinted() ? Optional.empty() : status.refusal();
+    }
+
+    /**
+     * Copies configurations of a data folder into the database, see {@link DataFolderImport}.
+     * Blocks. Order: once after the start; from then on the log keeps its copy on the disk, which
+     * shows that nothing is left to do.
+     *
+     * @param bodies returns the body of a history row in the folder
+     * @throws IOException with one line that says what an operator must do
+     */
+    public void takeOver(
+            ConfigState.Snapshot former,
+            LongFunction<Optional<HistoryRow.Body>> bodies,
+            ConflictPolicy policy)
+            throws IOException {
+        boolean isEmpty = former.views().isEmpty() && former.namespaces().isEmpty();
+        if (!copy.exists() && !isEmpty) {
+            if (!applier.isCurrent()) { // the import would take the database for empty
+                throw new IOException(
+                        "the data folder has "
+                                + former.views().size()
+                                + " configurations that must be copied into the database first, and"
+                                + " "
+                                + refusal().map(Fault::message).orElse("it has not been read yet"));
+            }
+            new DataFolderImport(former, bodies, policy)
+                    .copyTo(this, writable, dependencies.replica(), changes);
+        }
+        copy.start();
+    }
+
+    /** Keeps the copy on the disk from now on. Order: once, in place of {@link #takeOver}. */
+    public void keepCopy() {
+        copy.start();
+    }
+
+    /** Waits a moment for commands in progress. */
+    @Override
+    public void close() {
+        closed = true;
+        findingWatch.close();
+        switchOver.close();
+        scanner.close();
+        purger.close();
+        signal.release();
+        StageFailures.awaitQuietly(ended, CLOSE_MAX);
+        refuse(STOPPING);
+        writer.refuseUnsent(STOPPING);
+        writer.giveUp(Duration.ZERO, runtime.nanos());
+        copy.close();
+    }
+
+    private ClusterStore.Progress progress() {
+        boolean isLoaded = applier.isCurrent() && copy.hasStarted();
+        return new ClusterStore.Progress(
+                applier.position(), isLoaded, applier.isCurrent() && !status.hasFailed());
+    }
+
+    /** Refuses what waits. */
+    private void refuse(Fault why) {
+        queue.refuse(why);
+        barriers.fail(why);
+    }
+
+    /** Refuses what waits while the database does not answer. */
+    private void watch() {
+        if (closed) {
+            return;
+        }
+        status.refusal().ifPresent(this::refuse);
+        writer.giveUp(sentMax(), runtime.nanos());
+        runtime.after(WATCH, runtime.tasks(), this::watch);
+    }
+
+    /** Returns how long the caller of a change that was sent waits for its outcome. */
+    private Duration sentMax() {
+        if (status.hasFailed()) {
+            return SILENT_MAX;
+        }
+        return status.silence().compareTo(SILENT_MAX) < 0 ? writeTimeout : Duration.ZERO;
+    }
+
+    private void run() {
+        Map<String, Exception> reasons = new TreeMap<>(); // by address
+        int failures = 0; // in a row
+        dependencies.copy().ifPresent(applier::readCopy);
+        while (!closed && !dependencies.cluster().canDecide()) {
+            pause(WATCH);
+        }
+        while (!closed) {
+            status.begins();
+            try (Session session = connector.open(status::asks)) {
+                open(session);
+                reasons.clear();
+                failures = 0;
+                while (!closed && !isDemoted && !switchOver.hasSwitched()) {
+                    cycle(session);
+                }
+                if (!closed) {
+                    continue; // a new connection may lead to the new master
+                }
+                write(session, queue.take()); // what was submitted before the end
+            } catch (SQLException e) {
+                noteHalfMade(e);
+                reasons.put(connector.place(), e);
+            } catch (IOException e) {
+                if (opened.completeExceptionally(e)) {
+                    break;
+                }
+                reasons.put(connector.place(), e);
+            } catch (RuntimeException e) { // no content of the tables may end the node
+                if (!(reasons.put(connector.place(), e) instanceof RuntimeException)) {
+                    LOG.error("the tables cannot be used", e);
+                }
+            } finally {
+                switchOver.disconnected();
+            }
+            connector.next();
+            failures++;
+            if (failures < connector.size() && !closed) {
+                continue; // the next address may be the new master
+            }
+            if (!reasons.isEmpty()) { // otherwise the log was closed
+                Fault fault = away(reasons);
+                if (failures > connector.size()) { // it was no interruption of one connection
+                    writer.refuseUnsent(fault);
+                }
+            }
+            status.rests();
+            opened.complete(null);
+            pause(closed ? Duration.ZERO : RETRY);
+        }
+        ended.complete(null);
+    }
+
+    private Fault away(Map<String, Exception> reasons) {
+        String all =
+                reasons.entrySet().stream()
+                        .map(one -> one.getKey() + " takes no writes: " + message(one.getValue()))
+                        .collect(Collectors.joining("; "));
+        // Of several addresses, one that refuses the account needs an operator most.
+        FindingKind kind =
+                reasons.values().stream()
+                        .map(SqlFailures::findingOf)
+                        .min(Comparator.naturalOrder())
+                        .orElseThrow();
+        Fault fault =
+                reasons.values().stream()
+                        .filter(ReloadRefusedException.class::isInstance)
+                        .findFirst()
+                        .map(
+                                refused ->
+                                        status.holds(
+                                                all, ((ReloadRefusedException) refused).remedy()))
+                        .orElseGet(() -> status.fails(kind, all));
+        refuse(fault);
+        return fault;
+    }
+
+    private static String message(Exception failure) {
+        return switch (failure) {
+            case SQLException e -> SqlFailures.message(e);
+            case IOException e -> String.valueOf(e.getMessage());
+            default -> "its tables cannot be used: " + failure;
+        };
+    }
+
+    private void open(Session session) throws SQLException, IOException {
+        hasWritten = false;
+        isDemoted = false;
+        switchOver.connected(session);
+        TableColumns columns = TableColumns.read(session);
+        if (columns.lack().isEmpty()) {
+            storeCheck.require(session, columns, applier::served);
+        }
+        requireTables(session, columns);
+        SchemaMigrations.create(session, columns);
+        session.commit();
+        if ((connector.hasOthers() && applier.isCurrent()) || isBehind(session)) {
+            changes.probe(session); // a replica may be behind, and must not replace the state
+            session.rollback();
+        }
+        applier.open(session, columns);
+        if (connector.hasOthers()) {
+            changes.probe(session);
+            session.rollback();
+        }
+        queue.putBack(writer.open(session));
+        status.begins(); // reading the tables may have taken long
+        write(session, List.of());
+        scanner.reconnect();
+        connectionListener.accept(connector.index());
+        opened.complete(null);
+    }
+
+    /** Returns whether the database lacks changes that this node serves. */
+    private boolean isBehind(Session session) throws SQLException {
+        return changes.end(session).revision() < applier.served().counters().revision();
+    }
+
+    /**
+     * Only a node that has never followed a database refuses to start on missing tables, or creates
+     * ours. For any other node a dump may be in progress, whose statements would fail on tables
+     * that the node has made.
+     */
+    private void requireTables(Session session, TableColumns columns)
+            throws SQLException, IOException {
+        Optional<String> lack = columns.lack();
+        if (!applier.hasFollowed()) {
+            if (lack.isPresent()) {
+                throw new IOException("the database " + connector.place() + " " + lack.get());
+            }
+        } else if (lack.isPresent()) {
+            throw SqlFailures.incomplete("it " + lack.get());
+        } else if (!SchemaMigrations.hasRun(session, columns)) {
+            throw guard.holdReplaced(applier.served());
+        }
+    }
+
+    private void cycle(Session session) throws SQLException {
+        signal.drainPermits(); // signals of finished work would only cause idle queries
+        if (queue.isEmpty() && barriers.isEmpty() && !isHinted() && !closed) {
+            pause(poll);
+        }
+        long hinted = hintsReceived.get();
+        status.begins();
+        storeCheck.repeatIfDue(session, applier.position());
+        barriers.begin();
+        List<Submission> group = queue.take();
+        if (group.stream().allMatch(one -> SubmissionQueue.isLocal(one.command()))) {
+            applier.follow(session);
+        }
+        write(session, group);
+        if (isDemoted) {
+            return; // barriers wait for the changes of the new master
+        }
+        status.rests();
+        hintsFollowed = hinted;
+        barriers.complete(applier.settled());
+    }
+
+    /** Returns whether another node has announced a change that this one has not read yet. */
+    private boolean isHinted() {
+        return hintsReceived.get() > hintsFollowed;
+    }
+
+    /** Writes a group, or only finds out whether the database takes writes. */
+    private void write(Session session, List<Submission> group) throws SQLException {
+        try {
+            if (!group.isEmpty()) {
+                writer.write(session, group);
+                hints.ifPresent(ChangeHints::send);
+            } else if (status.isStale()) {
+                changes.probe(session);
+                session.rollback();
+                if (guard.knownId() == DatabaseIdentity.NONE) {
+                    DatabaseIdentity.assign(session);
+                    applier.follow(session);
+                }
+            } else {
+                return;
+            }
+            hasWritten = true;
+            writable.follow(connector);
+            status.works(connector.place());
+        } catch (SQLException e) {
+            if (SqlFailures.isOfConnection(e) || e instanceof ReloadRefusedException) {
+                throw e;
+            }
+            session.rollback();
+            noteHalfMade(e);
+            if (SqlFailures.isReadOnly(e) && connector.hasOthers()) {
+                queue.putBack(writer.takeBack());
+                throw e;
+            }
+            if (SqlFailures.isReadOnly(e) && hasWritten) {
+                queue.putBack(writer.takeBack());
+                isDemoted = true;
+                return;
+            }
+            applier.follow(session);
+            Fault fault =
+                    status.fails(
+                            SqlFailures.findingOf(e),
+                            connector.place() + " takes no writes: " + SqlFailures.message(e));
+            writer.refuse(fault);
+            queue.refuse(fault);
+        }
+    }
+
+    private void noteHalfMade(SQLException e) {
+        if (SqlFailures.isIncomplete(e)) {
+            status.sawHalfMadeTables();
+        }
+    }
+
+    private void pause(Duration most) {
+        try {
+            if (signal.tryAcquire(most.toMillis(), TimeUnit.MILLISECONDS)) {
+                signal.drainPermits();
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

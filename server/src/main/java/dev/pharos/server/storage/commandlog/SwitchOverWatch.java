@@ -1,0 +1,91 @@
+package dev.pharos.server.storage.commandlog;
+
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.storage.connection.Connector;
+import dev.pharos.server.storage.connection.Session;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Notices that the address of the database leads to another writable server now. A proxy or a DNS
+ * name sends only new connections to a new master, so the log's connection would stay with the old
+ * master for as long as that one runs.
+ *
+ * <p>Thread: any; the checks run as tasks, and block.
+ */
+final class SwitchOverWatch implements AutoCloseable {
+    private static final Duration INTERVAL = Duration.ofSeconds(3);
+
+    private final NodeRuntime runtime;
+    private final Connector connector;
+
+    /** The server that the log is connected to, as it described itself when the log connected. */
+    private volatile Optional<Server> connected = Optional.empty();
+
+    private volatile boolean hasSwitched;
+    private volatile boolean closed;
+
+    private record Server(String name, boolean isWritable) {
+        /** Readers of Aurora set {@code innodb_read_only} instead of {@code read_only}. */
+        static Server of(Session session) throws SQLException {
+            String sql =
+                    "SELECT CONCAT_WS(' ', @@server_id, @@hostname, @@port),"
+                            + " CONCAT(@@global.read_only, @@global.innodb_read_only)"
+                            + " IN ('00', 'OFF0', 'OFFOFF')";
+            return session.query(sql, row -> new Server(row.text(1), row.number(2) != 0))
+                    .getFirst();
+        }
+    }
+
+    /** Creates a watch on the address that this connector of the log uses. */
+    SwitchOverWatch(NodeRuntime runtime, Connector connector) {
+        this.runtime = runtime;
+        this.connector = connector;
+    }
+
+    /** Notes the log's new connection. */
+    void connected(Session session) throws SQLException {
+        connected = Optional.of(Server.of(session));
+        hasSwitched = false;
+    }
+
+    /** Notes that the log's connection is closed. */
+    void disconnected() {
+        connected = Optional.empty();
+    }
+
+    /** Returns whether the log should replace its connection. */
+    boolean hasSwitched() {
+        return hasSwitched;
+    }
+
+    /** Checks at regular intervals from now on. */
+    void start() {
+        runtime.after(
+                INTERVAL,
+                runtime.tasks(),
+                () -> {
+                    if (!closed) {
+                        connected.ifPresent(this::check);
+                        start();
+                    }
+                });
+    }
+
+    private void check(Server before) {
+        try (Session session = connector.open(() -> {})) {
+            Server now = Server.of(session);
+            if (now.isWritable() && !now.equals(before)) {
+                hasSwitched = true;
+            }
+        } catch (SQLException _) {
+            // The log keeps the connection that it has, and reports it if that fails too.
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

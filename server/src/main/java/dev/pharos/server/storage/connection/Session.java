@@ -1,0 +1,186 @@
+package dev.pharos.server.storage.connection;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connection to the database, with the statements that the tables need. Thread: one at a time;
+ * blocks.
+ */
+public final class Session implements AutoCloseable {
+    /** Rows that the driver keeps in memory; each may have megabytes. More save no round trip. */
+    private static final int FETCH_ROWS = 1;
+
+    private final Connection connection;
+    private final Runnable progress;
+    private final ColumnZone urlZone;
+    private long packetMax;
+
+    /** Reads one row of a result. */
+    public interface RowReader<T> {
+        T read(ResultRow row) throws SQLException;
+    }
+
+    /** Receives one row of a result. */
+    public interface RowConsumer {
+        void accept(ResultRow row) throws SQLException;
+    }
+
+    /** Query with its values, and the receiver of its rows. */
+    public record Query(String sql, List<Object> values, RowConsumer consumer) {}
+
+    /**
+     * Creates a session.
+     *
+     * @param progress called after each answer of the database
+     */
+    public Session(Connection connection, ColumnZone urlZone, Runnable progress) {
+        this.urlZone = urlZone;
+        this.connection = connection;
+        this.progress = progress;
+    }
+
+    /** Returns the time zone that the URL of the database names. */
+    ColumnZone urlZone() {
+        return urlZone;
+    }
+
+    /** Sets how long an answer of the database may take, whatever the URL says. */
+    public void waitAtMost(Duration time) throws SQLException {
+        connection.setNetworkTimeout(Runnable::run, (int) time.toMillis());
+    }
+
+    /** Runs a statement, and returns the number of rows that it found. */
+    public int update(String sql, @Nullable Object... values) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, Arrays.asList(values));
+            int count = statement.executeUpdate();
+            progress.run();
+            return count;
+        }
+    }
+
+    /** Returns the rows of a query. */
+    public <T> List<T> query(String sql, RowReader<T> reader, @Nullable Object... values)
+            throws SQLException {
+        List<T> rows = new ArrayList<>();
+        each(sql, row -> rows.add(reader.read(row)), values);
+        return rows;
+    }
+
+    /** Passes on the rows of a query one by one, so that they need not fit into memory. */
+    public void each(String sql, RowConsumer consumer, @Nullable Object... values)
+            throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            statement.setFetchSize(FETCH_ROWS);
+            bind(statement, Arrays.asList(values));
+            try (ResultSet found = statement.executeQuery()) {
+                progress.run();
+                while (found.next()) {
+                    consumer.accept(new ResultRow(found));
+                    progress.run();
+                }
+            }
+        }
+    }
+
+    /** Runs queries in one round trip, and passes on the rows of each. */
+    public void queryTogether(List<Query> queries) throws SQLException {
+        String together = queries.stream().map(Query::sql).collect(Collectors.joining(";"));
+        try (PreparedStatement statement = connection.prepareStatement(together)) {
+            bind(statement, queries.stream().flatMap(query -> query.values().stream()).toList());
+            statement.execute();
+            for (Query query : queries) {
+                try (ResultSet found = statement.getResultSet()) {
+                    while (found.next()) {
+                        query.consumer().accept(new ResultRow(found));
+                    }
+                }
+                statement.getMoreResults();
+            }
+        }
+        progress.run();
+    }
+
+    /**
+     * Sends statements together. Returns the numbers in the row that the last one selects; none if
+     * it is no query.
+     */
+    public List<Long> send(List<WriteBatch.Statement> statements) throws SQLException {
+        String together =
+                statements.stream().map(WriteBatch.Statement::sql).collect(Collectors.joining(";"));
+        List<@Nullable Object> values = new ArrayList<>();
+        statements.forEach(one -> values.addAll(one.values()));
+        List<Long> selected = new ArrayList<>();
+        try (PreparedStatement statement = connection.prepareStatement(together)) {
+            bind(statement, values);
+            boolean hasRows = statement.execute();
+            while (hasRows || statement.getUpdateCount() != -1) {
+                if (hasRows) {
+                    selected = numbers(statement);
+                }
+                hasRows = statement.getMoreResults();
+            }
+        }
+        progress.run();
+        return selected;
+    }
+
+    private static List<Long> numbers(PreparedStatement statement) throws SQLException {
+        List<Long> numbers = new ArrayList<>();
+        try (ResultSet found = statement.getResultSet()) {
+            found.next();
+            for (int i = 1; i <= found.getMetaData().getColumnCount(); i++) {
+                numbers.add(found.getLong(i));
+            }
+        }
+        return numbers;
+    }
+
+    /** Returns the size of the largest statement that the database accepts. Unit: bytes. */
+    long packetMax() throws SQLException {
+        if (packetMax == 0) {
+            packetMax = query("SELECT @@max_allowed_packet", row -> row.number(1)).getFirst();
+        }
+        return packetMax;
+    }
+
+    public void commit() throws SQLException {
+        connection.commit();
+        progress.run();
+    }
+
+    public void rollback() throws SQLException {
+        connection.rollback();
+        progress.run();
+    }
+
+    /** Closes the connection; never waits for the database. */
+    @Override
+    public void close() {
+        try {
+            connection.abort(Runnable::run);
+        } catch (SQLException _) { // it is closed already
+        }
+    }
+
+    private static void bind(PreparedStatement statement, List<? extends @Nullable Object> values)
+            throws SQLException {
+        int place = 1;
+        for (Object value : values) {
+            if (value instanceof byte[] bytes) {
+                statement.setBytes(place++, bytes);
+            } else {
+                statement.setObject(place++, value);
+            }
+        }
+    }
+}

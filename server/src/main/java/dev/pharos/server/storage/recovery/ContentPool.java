@@ -1,0 +1,61 @@
+package dev.pharos.server.storage.recovery;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.Configuration;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Keeps the reading of all tables within the heap: contents that the node serves already are
+ * shared, and tables that are too large are refused instead of ending the node. Thread: one at a
+ * time.
+ */
+public final class ContentPool {
+    private final Map<String, ConfigContent> served = new HashMap<>();
+    private final long bytesMax = Runtime.getRuntime().maxMemory() / 5 * 3;
+    private long bytes;
+
+    /** The tables do not fit into the heap. */
+    public static final class FullException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private FullException(long bytesMax) {
+            super(
+                    "its configurations need more than "
+                            + (bytesMax >> 20)
+                            + " MB, three fifths of this node's heap");
+        }
+    }
+
+    public ContentPool(ConfigState.Snapshot state) {
+        for (ConfigView view : state.views()) {
+            view.formal()
+                    .ifPresent(
+                            one -> {
+                                served.put(one.content().md5(), one.content());
+                                bytes += one.content().bytes();
+                            });
+        }
+    }
+
+    /** Returns an equal configuration. Fails: {@link FullException}. */
+    public Configuration add(Configuration config) {
+        ConfigContent known = served.get(config.content().md5());
+        if (known != null && known.equals(config.content())) {
+            return new Configuration(
+                    config.key(),
+                    config.id(),
+                    known,
+                    config.metadata(),
+                    config.created(),
+                    config.modified());
+        }
+        bytes += config.bytes();
+        if (bytes > bytesMax) {
+            throw new FullException(bytesMax);
+        }
+        return config;
+    }
+}

@@ -1,0 +1,86 @@
+package dev.pharos.server.storage.recovery;
+
+import dev.pharos.core.config.ConfigCommand;
+import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.server.storage.changelog.ChangeLog;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.WriteBatch;
+import dev.pharos.server.storage.tables.PublicTenant;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Configurations that were published to copy them from a data folder. The database gave them the
+ * time of the copy and a row of history, as it does for every publish.
+ *
+ * @param former state in the data folder
+ * @param commands the changes that copied it
+ */
+record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) {
+    private static final int SENT_AT_ONCE = 100;
+
+    private static final String WHERE =
+            " WHERE data_id = ? AND group_id = ? AND tenant_id = ? AND md5 = ?";
+
+    /**
+     * Restores the times of the data folder, and removes the rows of history that the copy added to
+     * those of the folder. Leaves out a revision, so all nodes read the tables again.
+     */
+    void restoreTimes(Session session, ChangeLog changes) throws SQLException {
+        Map<ConfigKey, Configuration> originals = new HashMap<>();
+        for (ConfigView view : former.views()) {
+            view.formal().ifPresent(formal -> originals.put(view.key(), formal));
+        }
+        long copiedHistory = changes.copiedHistory(session);
+        for (int from = 0; from < commands.size(); from += SENT_AT_ONCE) {
+            int to = Math.min(from + SENT_AT_ONCE, commands.size());
+            WriteBatch batch = new WriteBatch();
+            for (ConfigCommand command : commands.subList(from, to)) {
+                if (command instanceof ConfigCommand.Publish publish) {
+                    restore(batch, publish, originals, copiedHistory);
+                }
+            }
+            changes.lock(session); // shortly, as other nodes may publish meanwhile
+            batch.commit(session);
+        }
+        changes.skip(session);
+    }
+
+    private static void restore(
+            WriteBatch batch,
+            ConfigCommand.Publish publish,
+            Map<ConfigKey, Configuration> originals,
+            long copiedHistory) {
+        ConfigKey key = publish.key();
+        // Tables without history are not of Nacos 3, which has two rows for a public configuration.
+        String tenant = new PublicTenant(false).written(key.namespace()).getFirst();
+        String md5 = publish.content().md5();
+        Configuration original = originals.get(key);
+        if (original != null && publish.gray().isEmpty()) {
+            batch.add(
+                    "UPDATE config_info SET gmt_create = FROM_UNIXTIME(?), gmt_modified ="
+                            + " FROM_UNIXTIME(?)"
+                            + WHERE,
+                    original.created().atMillis() / 1000,
+                    original.modified().atMillis() / 1000,
+                    key.dataId(),
+                    key.group(),
+                    tenant,
+                    md5);
+        }
+        if (copiedHistory > 0) {
+            batch.add(
+                    "DELETE FROM his_config_info" + WHERE + " AND op_type = 'I' AND nid > ?",
+                    key.dataId(),
+                    key.group(),
+                    tenant,
+                    md5,
+                    copiedHistory);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package dev.pharos.server.storage.recovery;
+
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.server.storage.changelog.ChangeLog;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.connection.WriteBatch;
+import dev.pharos.server.storage.tables.HistoryTable;
+import dev.pharos.server.storage.tables.PublicTenant;
+import dev.pharos.server.storage.tables.Tables;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+
+/**
+ * Copies the history of a data folder into a database that has none.
+ *
+ * @param rows rows in any order
+ * @param bodies returns the body of a row, if it can still be read
+ */
+record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow.Body>> bodies) {
+    private static final int SENT_AT_ONCE = 100;
+
+    /**
+     * Copies the rows in one transaction, which leaves out a revision. So all nodes find a gap in
+     * the change log, and read the tables again.
+     */
+    void copyTo(Session session, ChangeLog changes) throws SQLException {
+        long revision = changes.lock(session).revision();
+        if (rows.isEmpty() || !Tables.isEmpty(session, "his_config_info")) {
+            session.rollback();
+            return;
+        }
+        write(session);
+        WriteBatch end = new WriteBatch();
+        changes.rememberCopiedHistory(end);
+        changes.advance(end, revision + 1);
+        end.commit(session);
+    }
+
+    /** Writes the rows, as a part of a transaction. */
+    void write(Session session) throws SQLException {
+        HistoryTable table = new HistoryTable(TableColumns.read(session));
+        PublicTenant tenants = new PublicTenant(false); // tables without history are not of 3.x
+        for (int from = 0; from < rows.size(); from += SENT_AT_ONCE) {
+            WriteBatch batch = new WriteBatch();
+            int to = Math.min(from + SENT_AT_ONCE, rows.size());
+            for (HistoryRow row : rows.subList(from, to)) {
+                String tenant = tenants.written(row.key().namespace()).getFirst();
+                bodies.apply(row.number())
+                        .map(body -> new HistoryRow.RowWithBody(row, body))
+                        .ifPresent(whole -> table.copy(batch, whole, tenant));
+            }
+            batch.send(session);
+        }
+    }
+}

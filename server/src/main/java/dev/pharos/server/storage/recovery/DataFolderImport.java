@@ -1,0 +1,70 @@
+package dev.pharos.server.storage.recovery;
+
+import dev.pharos.core.config.ConfigCommand;
+import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.server.spi.store.ConfigReplica;
+import dev.pharos.server.storage.ConflictPolicy;
+import dev.pharos.server.storage.changelog.ChangeLog;
+import dev.pharos.server.storage.commandlog.MysqlLog;
+import dev.pharos.server.storage.connection.Connector;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.mysql.SqlFailures;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+
+/**
+ * Copies the configurations of a data folder into the database, at the first start with one.
+ * Thread: one at a time; blocks.
+ *
+ * @param bodies returns the body of a history row in the folder
+ */
+public record DataFolderImport(
+        ConfigState.Snapshot former,
+        LongFunction<Optional<HistoryRow.Body>> bodies,
+        ConflictPolicy policy) {
+    /**
+     * Copies what the database lacks.
+     *
+     * @param replica state of the database
+     * @throws IOException with one line that says what an operator must do
+     */
+    public void copyTo(MysqlLog log, Connector connector, ConfigReplica replica, ChangeLog changes)
+            throws IOException {
+        try {
+            List<ConfigCommand> commands;
+            boolean isFirst;
+            try (Session session = connector.open(() -> {})) {
+                isFirst = !changes.hasTakenOver(session);
+                ConfigState.Snapshot present = replica.snapshot().toCompletableFuture().join();
+                commands =
+                        new DataFolderConfigs(
+                                        former, present, isFirst, changes.copiedHistory(session))
+                                .commands(policy);
+                session.rollback();
+                if (isFirst) {
+                    new DataFolderHistory(former.history(), bodies).copyTo(session, changes);
+                }
+            }
+            DataFolderConfigs.append(log, commands);
+            try (Session session = connector.open(() -> {})) { // the first one would be idle
+                if (isFirst && !commands.isEmpty()) {
+                    new CopiedConfigs(former, commands).restoreTimes(session, changes);
+                }
+                changes.rememberTakeOver(session);
+            }
+        } catch (SQLException e) {
+            throw new IOException(
+                    "the data folder has "
+                            + former.views().size()
+                            + " configurations that must be copied into the database first, and "
+                            + connector.place()
+                            + " cannot be used: "
+                            + SqlFailures.message(e),
+                    e);
+        }
+    }
+}

@@ -1,0 +1,226 @@
+package dev.pharos.server.storage.recovery;
+
+import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.spi.store.DatabaseControl;
+import dev.pharos.server.spi.store.SafeguardStore;
+import dev.pharos.server.storage.RestorePolicy;
+import dev.pharos.server.storage.changelog.ChangeLog;
+import dev.pharos.server.storage.changelog.DatabaseIdentity;
+import dev.pharos.server.storage.changelog.SchemaMigrations;
+import dev.pharos.server.storage.commandlog.ChangeApplier;
+import dev.pharos.server.storage.commandlog.MysqlLog;
+import dev.pharos.server.storage.connection.Connector;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.mysql.SqlFailures;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings configurations back into a database: from the memory of this node, or from a backup. Each
+ * method writes all or nothing. Thread: any; blocks.
+ */
+public final class DatabaseRecovery implements DatabaseControl {
+    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
+    private static final Duration FOLLOWED_WITHIN = Duration.ofSeconds(20);
+    private static final Duration POLL = Duration.ofMillis(50);
+
+    private final Connector connector;
+    private final ChangeLog changes;
+    private final ChangeApplier applier;
+    private final ReloadGuard guard;
+    private final MysqlLog log;
+
+    /** Changes in a transaction; returns their number. */
+    private interface Rewrite {
+        int write(TableRewriter rewriter) throws SQLException;
+    }
+
+    public DatabaseRecovery(
+            Connector connector,
+            ChangeLog changes,
+            ChangeApplier applier,
+            ReloadGuard guard,
+            MysqlLog log) {
+        this.connector = connector;
+        this.changes = changes;
+        this.applier = applier;
+        this.guard = guard;
+        this.log = log;
+    }
+
+    @Override
+    public Optional<Fault> refusal() {
+        return log.refusal();
+    }
+
+    @Override
+    public SafeguardStore safeguards() {
+        return log.safeguards();
+    }
+
+    @Override
+    public int writeBack() {
+        int count =
+                decide(
+                        rewriter ->
+                                rewriter.write(
+                                        rewriter.compare(applier.served(), false),
+                                        _ -> Optional.empty()));
+        LOG.warn("an operator has written this node's copy into the database: changes={}", count);
+        return count;
+    }
+
+    @Override
+    public void acceptLoss() {
+        decide(_ -> 0);
+        LOG.warn("an operator has accepted what the database has lost");
+    }
+
+    private synchronized int decide(Rewrite rewrite) {
+        if (!guard.isHolding()) {
+            throw new FaultException(
+                    new Fault.FailedPrecondition(
+                            "database",
+                            "recovery",
+                            log.refusal()
+                                    .map(Fault::message)
+                                    .orElse(
+                                            "this node follows the database, so there is nothing to"
+                                                    + " decide")));
+        }
+        try (Session session = openWritable()) {
+            TableColumns columns = TableColumns.read(session);
+            if (columns.lack().isPresent()) {
+                throw SqlFailures.incomplete("it " + columns.lack().get());
+            }
+            SchemaMigrations.create(session, columns);
+            changes.repair(session);
+            session.commit();
+            TableRewriter rewriter = new TableRewriter(session, changes);
+            int count = rewrite.write(rewriter);
+            rewriter.commit(guard.knownId());
+            awaitFollowed();
+            return count;
+        } catch (SQLException e) {
+            throw new FaultException(
+                    new Fault.Unavailable(
+                            "the database "
+                                    + connector.place()
+                                    + " refuses: "
+                                    + SqlFailures.message(e),
+                            "this node still serves its copy; mend that, and repeat the command"));
+        } catch (IOException e) {
+            throw new FaultException(
+                    new Fault.Unavailable(
+                            String.valueOf(e.getMessage()), "then repeat the command"));
+        }
+    }
+
+    /**
+     * Gives the database the configurations of a backup.
+     *
+     * @param bodies returns the body of a history row in the backup
+     * @param remedy for a refusal by {@link RestorePolicy#STOP}
+     * @throws IOException with one line that says what an operator must do
+     */
+    public synchronized void restore(
+            ConfigState.Snapshot backup,
+            LongFunction<Optional<HistoryRow.Body>> bodies,
+            RestorePolicy policy,
+            String remedy)
+            throws IOException {
+        try (Session session = openWritable()) {
+            changes.rememberTakeOver(session);
+
+            TableRewriter rewriter = new TableRewriter(session, changes);
+            StateDifference difference = rewriter.compare(backup, true);
+            boolean isEmpty =
+                    difference.present().views().isEmpty()
+                            && difference.present().namespaces().isEmpty();
+            int differing = difference.ofConfigs().size() + difference.ofNamespaces().size();
+            if (differing == 0 && !isEmpty) {
+                return;
+            }
+            if (policy == RestorePolicy.STOP && !isEmpty) {
+                throw new IOException(
+                        "the data folder was restored from a backup, and the database "
+                                + connector.place()
+                                + " differs from it in "
+                                + differing
+                                + " configurations or namespaces (expected: "
+                                + remedy
+                                + ")");
+            }
+            int count = rewriter.write(difference, bodies);
+            rewriter.commit(DatabaseIdentity.read(session).id());
+            LOG.warn(
+                    "the database has the configurations of the backup now, and the versions that"
+                            + " they replace in its history: changes={}",
+                    count);
+            awaitFollowed();
+        } catch (SQLException e) {
+            throw new IOException(
+                    "the restored backup must be written into the database first, and "
+                            + connector.place()
+                            + " refuses: "
+                            + SqlFailures.message(e),
+                    e);
+        }
+    }
+
+    /** Leaves the database as it is after a restore. Returns whether it could be told so. */
+    public synchronized boolean keep() {
+        try (Session session = openWritable()) {
+            changes.rememberTakeOver(
+                    session); // so that nodes which join copy nothing of the backup
+            return true;
+        } catch (SQLException _) { // the log says why the database is away
+            return false;
+        }
+    }
+
+    private Session openWritable() throws SQLException {
+        for (int tried = 1; ; tried++) {
+            try {
+                Session session = connector.open(() -> {});
+                try {
+                    ChangeLog.requireWritable(session);
+                    session.update("SET SESSION wait_timeout = 60"); // comparing takes time
+                    return session;
+                } catch (SQLException e) {
+                    session.close();
+                    throw e;
+                }
+            } catch (SQLException e) {
+                if (tried >= connector.size()) {
+                    throw e;
+                }
+                connector.next();
+            }
+        }
+    }
+
+    /** Waits until this node serves what was committed, so that the caller reads it at once. */
+    private void awaitFollowed() {
+        for (long waited = 0; waited < FOLLOWED_WITHIN.toNanos(); waited += POLL.toNanos()) {
+            if (log.refusal().isEmpty()
+                    && log.barrier()
+                            .handle((_, failure) -> failure == null)
+                            .toCompletableFuture()
+                            .join()) {
+                return;
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+}

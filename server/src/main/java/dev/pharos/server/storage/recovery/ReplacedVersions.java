@@ -1,0 +1,102 @@
+package dev.pharos.server.storage.recovery;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.server.spi.store.Decryption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+
+/**
+ * Versions that a node would lose by serving what the tables have: they are neither current there,
+ * nor in the history. A Nacos and other nodes leave each version that they replace in the history;
+ * an edit by hand or a dump does not.
+ *
+ * @param views the configurations, with these versions alone
+ * @param removed number of configurations that the tables no longer have at all
+ */
+record ReplacedVersions(List<ConfigView> views, int removed) {
+    /** Formal version, or gray release by its name. */
+    private record Version(ConfigKey key, String grayName, String md5) {}
+
+    /** A version that was only encrypted or decrypted meanwhile is not lost. */
+    static ReplacedVersions between(
+            ConfigState.Snapshot served, ConfigState.Snapshot tables, Decryption decryption) {
+        Set<Version> kept = keptInHistory(served, tables);
+        Set<ConfigKey> present = new HashSet<>();
+        for (ConfigView view : tables.views()) {
+            view.formal()
+                    .ifPresent(
+                            formal -> {
+                                present.add(view.key());
+                                kept.add(version(formal));
+                            });
+            view.grays().forEach(gray -> kept.add(version(view.key(), gray)));
+        }
+        BiPredicate<Version, ConfigContent> isLost =
+                (version, content) ->
+                        !kept.contains(version)
+                                && decryption.storedMd5s(version.key(), content).stream()
+                                        .noneMatch(
+                                                md5 ->
+                                                        kept.contains(
+                                                                new Version(
+                                                                        version.key(),
+                                                                        version.grayName(),
+                                                                        md5)));
+        List<ConfigView> views = new ArrayList<>();
+        int removed = 0;
+        for (ConfigView view : served.views()) {
+            Optional<Configuration> formal =
+                    view.formal().filter(one -> isLost.test(version(one), one.content()));
+            List<GrayRelease> grays =
+                    view.grays().stream()
+                            .filter(one -> isLost.test(version(view.key(), one), one.content()))
+                            .toList();
+            if (formal.isPresent() || !grays.isEmpty()) {
+                views.add(new ConfigView(view.key(), formal, grays, view.revision()));
+            }
+            if (formal.isPresent() && !present.contains(view.key())) {
+                removed++;
+            }
+        }
+        return new ReplacedVersions(views, removed);
+    }
+
+    /** Rows that the node knows already are about earlier versions, even with the same content. */
+    private static Set<Version> keptInHistory(
+            ConfigState.Snapshot served, ConfigState.Snapshot tables) {
+        Map<ConfigKey, Long> newestKnown = new HashMap<>();
+        served.history().forEach(row -> newestKnown.merge(row.key(), row.number(), Math::max));
+        Set<Version> kept = new HashSet<>();
+        for (HistoryRow row : tables.history()) {
+            if (row.operation() != HistoryRow.Operation.INSERT
+                    && row.number() > newestKnown.getOrDefault(row.key(), 0L)) {
+                kept.add(
+                        new Version(
+                                row.key(),
+                                row.gray().map(GrayRelease.Rule::name).orElse(""),
+                                row.md5()));
+            }
+        }
+        return kept;
+    }
+
+    private static Version version(Configuration formal) {
+        return new Version(formal.key(), "", formal.content().md5());
+    }
+
+    private static Version version(ConfigKey key, GrayRelease gray) {
+        return new Version(key, gray.rule().name(), gray.content().md5());
+    }
+}

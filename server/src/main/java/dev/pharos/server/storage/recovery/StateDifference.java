@@ -1,0 +1,157 @@
+package dev.pharos.server.storage.recovery;
+
+import dev.pharos.core.config.Author;
+import dev.pharos.core.config.Capacity;
+import dev.pharos.core.config.ConfigCommand;
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.NamespaceDefinition;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The commands that turn the state of the tables into another one.
+ *
+ * @param isExact whether what only the tables have is removed, and newer versions are replaced
+ */
+record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted, boolean isExact) {
+    /** Author of removals, which the wanted state knows nothing about. */
+    private static final Author RESTORE = new Author("pharos restore", "");
+
+    /** Returns the commands for configurations and gray releases. */
+    List<ConfigCommand> ofConfigs() {
+        Map<ConfigKey, ConfigView> left = new TreeMap<>();
+        present.views().forEach(view -> left.put(view.key(), view));
+        List<ConfigCommand> commands = new ArrayList<>();
+        for (ConfigView view : wanted.views()) {
+            ConfigView there = left.remove(view.key());
+            add(commands, there == null ? empty(view.key()) : there, view);
+        }
+        left.values().forEach(there -> add(commands, there, empty(there.key())));
+        return commands;
+    }
+
+    private static ConfigView empty(ConfigKey key) {
+        return new ConfigView(key, Optional.empty(), List.of(), 0);
+    }
+
+    private void add(List<ConfigCommand> commands, ConfigView there, ConfigView view) {
+        if (view.formal().isPresent()) {
+            Configuration formal = view.formal().get();
+            if (there.formal()
+                    .filter(one -> isSame(one, formal) || stays(one.modified(), formal.modified()))
+                    .isEmpty()) {
+                commands.add(
+                        new ConfigCommand.Publish(
+                                view.key(),
+                                formal.content(),
+                                explicit(formal.metadata()),
+                                Optional.empty(),
+                                Optional.empty(),
+                                formal.modified().author(),
+                                0));
+            }
+        } else if (isExact && there.formal().isPresent()) {
+            commands.add(new ConfigCommand.Remove(view.key(), RESTORE, 0));
+        }
+        for (GrayRelease gray : view.grays()) {
+            if (there.gray(gray.rule().name())
+                    .filter(one -> isSame(one, gray) || stays(one.modified(), gray.modified()))
+                    .isEmpty()) {
+                commands.add(DataFolderConfigs.publish(view.key(), gray, Optional.empty()));
+            }
+        }
+        for (GrayRelease gray : there.grays()) {
+            if (isExact && view.gray(gray.rule().name()).isEmpty()) {
+                commands.add(
+                        new ConfigCommand.RemoveGray(view.key(), gray.rule().name(), RESTORE, 0));
+            }
+        }
+    }
+
+    private boolean stays(Configuration.AuditStamp there, Configuration.AuditStamp wanted) {
+        return !isExact && there.atMillis() > wanted.atMillis();
+    }
+
+    private static boolean isSame(Configuration one, Configuration other) {
+        return one.content().equals(other.content())
+                && explicit(one.metadata()).equals(explicit(other.metadata()));
+    }
+
+    private static boolean isSame(GrayRelease one, GrayRelease other) {
+        return one.rule().equals(other.rule()) && one.content().md5().equals(other.content().md5());
+    }
+
+    /**
+     * A publish without application or tags would keep those of the row; the tables tell no empty
+     * text from none.
+     */
+    private static ConfigMetadata explicit(ConfigMetadata metadata) {
+        return new ConfigMetadata(
+                metadata.app().or(() -> Optional.of("")),
+                metadata.tags().or(() -> Optional.of(List.of())),
+                given(metadata.desc()),
+                given(metadata.use()),
+                given(metadata.effect()),
+                given(metadata.schema()));
+    }
+
+    private static Optional<String> given(Optional<String> text) {
+        return text.filter(one -> !one.isEmpty());
+    }
+
+    /** Returns the commands for namespaces and capacities. */
+    List<ConfigCommand> ofNamespaces() {
+        Map<Namespace, NamespaceDefinition> left = new TreeMap<>();
+        present.namespaces().forEach(one -> left.put(one.namespace(), one));
+        List<ConfigCommand> commands = new ArrayList<>();
+        for (NamespaceDefinition one : wanted.namespaces()) {
+            NamespaceDefinition there = left.remove(one.namespace());
+            if (there == null) {
+                commands.add(
+                        new ConfigCommand.CreateNamespace(
+                                one.namespace(), one.name(), one.desc(), 0));
+            }
+            boolean isSame =
+                    there == null
+                            ? !one.removed()
+                            : one.name().equals(there.name())
+                                    && one.desc().equals(there.desc())
+                                    && one.removed() == there.removed();
+            if (!isSame) {
+                commands.add(
+                        new ConfigCommand.UpdateNamespace(
+                                one.namespace(), one.name(), one.desc(), one.removed(), 0));
+            }
+        }
+        if (isExact) {
+            left.keySet()
+                    .forEach(
+                            namespace ->
+                                    commands.add(new ConfigCommand.RemoveNamespace(namespace, 0)));
+        }
+        Map<Capacity.Subject, Capacity> capacities = new TreeMap<>(wanted.capacities());
+        if (isExact) {
+            present.capacities()
+                    .keySet()
+                    .forEach(subject -> capacities.putIfAbsent(subject, Capacity.STANDARD));
+        }
+        capacities.forEach(
+                (subject, capacity) -> {
+                    if (!capacity.equals(present.capacities().get(subject))) {
+                        commands.add(
+                                new ConfigCommand.LimitCapacity(
+                                        subject, DataFolderConfigs.update(capacity), 0));
+                    }
+                });
+        return commands;
+    }
+}

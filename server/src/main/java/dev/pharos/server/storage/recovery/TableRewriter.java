@@ -1,0 +1,127 @@
+package dev.pharos.server.storage.recovery;
+
+import dev.pharos.core.config.ConfigCommand;
+import dev.pharos.core.config.ConfigOutcome;
+import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.server.storage.changelog.ChangeLog;
+import dev.pharos.server.storage.changelog.DatabaseIdentity;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.connection.WriteBatch;
+import dev.pharos.server.storage.tables.FormalTable;
+import dev.pharos.server.storage.tables.Tables;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongFunction;
+import java.util.stream.Gatherers;
+
+/**
+ * Writes a whole state into the tables, in one transaction that locks the change log. Versions that
+ * it replaces go into the history, as with any publish.
+ *
+ * <p>Thread: one at a time; blocks.
+ */
+final class TableRewriter {
+    private static final int SENT_AT_ONCE = 100;
+
+    private final Session session;
+    private final ChangeLog changes;
+    private final Tables tables;
+    private final ChangeLog.Head head;
+
+    /** Begins the transaction. */
+    TableRewriter(Session session, ChangeLog changes) throws SQLException {
+        this.session = session;
+        this.changes = changes;
+        this.head = changes.lock(session);
+        this.tables = Tables.open(session, TableColumns.read(session));
+    }
+
+    /**
+     * Compares a state with the tables.
+     *
+     * @param isExact see {@link StateDifference}
+     */
+    StateDifference compare(ConfigState.Snapshot wanted, boolean isExact) throws SQLException {
+        try {
+            return new StateDifference(
+                    tables.load(session, head.revision(), new ContentPool(wanted)::add),
+                    wanted,
+                    isExact);
+        } catch (ContentPool.FullException e) {
+            throw new SQLException(e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Writes a difference, and returns the number of changes. Tables without configurations and
+     * history get the state as it was, with its times and its history.
+     *
+     * @param bodies returns the body of a history row of the wanted state, if it can be read
+     */
+    int write(StateDifference difference, LongFunction<Optional<HistoryRow.Body>> bodies)
+            throws SQLException {
+        FormalTable.removeOrphanedTags(session);
+        List<ConfigCommand> ofNamespaces = difference.ofNamespaces();
+        for (ConfigCommand command : ofNamespaces) {
+            apply(List.of(command)); // two may be for one namespace
+        }
+        List<ConfigCommand> ofConfigs = difference.ofConfigs();
+        if (difference.present().views().isEmpty()
+                && Tables.isEmpty(session, "config_info")
+                && Tables.isEmpty(session, "his_config_info")) {
+            for (List<ConfigView> views : parts(difference.wanted().views())) {
+                Tables.Transaction part = tables.begin(session, changes, Set.of());
+                for (ConfigView view : views) {
+                    tables.insert(part, view);
+                }
+                part.batch().send(session);
+            }
+            new DataFolderHistory(difference.wanted().history(), bodies).write(session);
+        } else {
+            for (List<ConfigCommand> commands : parts(ofConfigs)) {
+                apply(commands);
+            }
+        }
+        return ofNamespaces.size() + ofConfigs.size();
+    }
+
+    private void apply(List<ConfigCommand> commands) throws SQLException {
+        Set<ConfigKey> keys = new HashSet<>();
+        for (ConfigCommand command : commands) {
+            if (command instanceof ConfigCommand.Step step) {
+                keys.add(step.key());
+            }
+        }
+        Tables.Transaction part = tables.begin(session, changes, keys);
+        for (ConfigCommand command : commands) {
+            if (tables.write(part, command.at(head.nowMillis()), head.revision() + 1).outcome()
+                    instanceof ConfigOutcome.Refused refused) {
+                throw new SQLException(refused.fault().message());
+            }
+        }
+        part.batch().send(session);
+    }
+
+    /**
+     * Commits, and leaves out a revision, so all nodes read the tables again.
+     *
+     * @param knownId of the nodes that follow whatever the tables lack now
+     */
+    void commit(long knownId) throws SQLException {
+        WriteBatch batch = new WriteBatch();
+        DatabaseIdentity.read(session).succeed(batch, knownId);
+        changes.advance(batch, head.revision() + 1);
+        batch.commit(session);
+    }
+
+    private static <T> List<List<T>> parts(List<T> all) {
+        return all.stream().gather(Gatherers.windowFixed(SENT_AT_ONCE)).toList();
+    }
+}

@@ -1,0 +1,224 @@
+package dev.pharos.server.storage.tables;
+
+import dev.pharos.core.access.AccessCommand;
+import dev.pharos.core.access.AccessCommand.ChangePassword;
+import dev.pharos.core.access.AccessCommand.CreateUser;
+import dev.pharos.core.access.AccessCommand.GrantPermission;
+import dev.pharos.core.access.AccessCommand.GrantRole;
+import dev.pharos.core.access.AccessCommand.RemoveUser;
+import dev.pharos.core.access.AccessCommand.RevokePermission;
+import dev.pharos.core.access.AccessCommand.RevokeRole;
+import dev.pharos.core.access.AccessView;
+import dev.pharos.core.access.Permission;
+import dev.pharos.core.access.User;
+import dev.pharos.server.spi.store.NacosAccounts;
+import dev.pharos.server.storage.CommonAccounts;
+import dev.pharos.server.storage.changelog.ChangeLog;
+import dev.pharos.server.storage.connection.Connector;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.mysql.SqlFailures;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+
+/** Tables of users, roles and permissions. */
+public final class AccountTables implements NacosAccounts {
+    private static final String LOCK = "pharos accounts";
+
+    /** Condition for the rows of a user; the name comes twice, as some tables ignore upper case. */
+    private static final String OF_USER = " WHERE username = ? AND CAST(username AS BINARY) = ?";
+
+    private final Connector connector;
+    private final CommonAccounts common;
+    private final BooleanSupplier isHeld;
+
+    /**
+     * Creates the access.
+     *
+     * @param isHeld whether the node does not follow the database now
+     */
+    public AccountTables(Connector connector, CommonAccounts common, BooleanSupplier isHeld) {
+        this.isHeld = isHeld;
+        this.connector = connector;
+        this.common = common;
+    }
+
+    @Override
+    public AccessView common() throws IOException {
+        return common.load();
+    }
+
+    @Override
+    public void rememberCommon(AccessView accounts) throws IOException {
+        common.save(accounts);
+    }
+
+    @Override
+    public Optional<Exchange> open() throws IOException {
+        if (isHeld.getAsBoolean()) {
+            throw new IOException("the database is not followed now");
+        }
+        try {
+            Session session = connector.open(() -> {});
+            try {
+                session.update("SET SESSION wait_timeout = 60"); // the node's log may be slow
+                boolean isFree =
+                        session.query(
+                                                "SELECT GET_LOCK(LEFT(CONCAT(?, DATABASE()), 60),"
+                                                        + " 0)",
+                                                row -> row.number(1),
+                                                LOCK)
+                                        .getFirst()
+                                == 1;
+                if (isFree) {
+                    return Optional.of(new OpenTables(session));
+                }
+            } catch (SQLException e) {
+                session.close();
+                throw e;
+            }
+            session.close();
+            return Optional.empty();
+        } catch (SQLException e) {
+            throw failure(e);
+        }
+    }
+
+    private IOException failure(SQLException e) {
+        return new IOException(connector.place() + ": " + SqlFailures.message(e), e);
+    }
+
+    /** The tables, with a lock that the end of the session releases. */
+    private final class OpenTables implements Exchange {
+        private final Session session;
+
+        private OpenTables(Session session) {
+            this.session = session;
+        }
+
+        @Override
+        public Optional<Accounts> read() throws IOException {
+            try {
+                TableColumns columns = TableColumns.read(session);
+                if (!columns.has("users") || !columns.has("roles")) {
+                    return Optional.empty();
+                }
+                boolean hasPermissions = columns.has("permissions");
+                return Optional.of(
+                        new Accounts(
+                                users(session),
+                                hasPermissions ? permissions(session) : List.of(),
+                                hasPermissions));
+            } catch (SQLException e) {
+                throw failure(e);
+            }
+        }
+
+        @Override
+        public Optional<String> write(AccessCommand change) throws IOException {
+            try {
+                ChangeLog.requireWritable(session);
+                switch (change) {
+                    case CreateUser(var name, var hash, var _, var _) -> setPassword(name, hash);
+                    case ChangePassword(var name, var hash, var _, var _) ->
+                            setPassword(name, hash);
+                    case RemoveUser(var name, var _, var _) ->
+                            session.update("DELETE FROM users" + OF_USER, name, name);
+                    case GrantRole(var role, var user, var _, var _) ->
+                            session.update(
+                                    "INSERT INTO roles (username, role) VALUES (?, ?)", user, role);
+                    case RevokeRole(var role, var user, var _, var _) ->
+                            session.update(
+                                    "DELETE FROM roles" + OF_USER + " AND role = ?",
+                                    user.orElseThrow(),
+                                    user.orElseThrow(),
+                                    role);
+                    case GrantPermission(var permission, var _, var _) ->
+                            session.update(
+                                    "INSERT INTO permissions (role, resource, action)"
+                                            + " VALUES (?, ?, ?)",
+                                    permission.role(),
+                                    permission.resource(),
+                                    permission.action());
+                    case RevokePermission(var permission, var _, var _) -> revoke(permission);
+                    default -> throw new IllegalArgumentException(change.change());
+                }
+                return Optional.empty();
+            } catch (SQLException e) {
+                if (SqlFailures.isOfRow(e) || SqlFailures.isDenied(e)) {
+                    return Optional.of(SqlFailures.message(e));
+                }
+                throw failure(e);
+            }
+        }
+
+        private void revoke(Permission permission) throws SQLException {
+            for (Permission one : permission.spellings()) {
+                session.update(
+                        "DELETE FROM permissions WHERE role = ? AND resource = ? AND action = ?",
+                        one.role(),
+                        one.resource(),
+                        one.action());
+            }
+        }
+
+        private void setPassword(String name, String hash) throws SQLException {
+            int found = session.update("UPDATE users SET password = ?" + OF_USER, hash, name, name);
+            if (found == 0) {
+                session.update(
+                        "INSERT INTO users (username, password, enabled) VALUES (?, ?, 1)",
+                        name,
+                        hash);
+            }
+        }
+
+        @Override
+        public void commit() throws IOException {
+            try {
+                session.commit();
+            } catch (SQLException e) {
+                throw failure(e);
+            }
+        }
+
+        @Override
+        public void close() {
+            session.close();
+        }
+    }
+
+    /** Joins in the database, because its collation decides which names are equal. */
+    private static List<User> users(Session session) throws SQLException {
+        Map<String, String> hashes = new TreeMap<>();
+        Map<String, Set<String>> roles = new TreeMap<>();
+        session.each(
+                "SELECT u.username, u.password, r.role FROM users u LEFT JOIN roles r"
+                        + " ON r.username = u.username",
+                row -> {
+                    hashes.put(row.text(1), row.text(2));
+                    Set<String> its = roles.computeIfAbsent(row.text(1), _ -> new TreeSet<>());
+                    row.optional(3).ifPresent(its::add);
+                });
+        return hashes.entrySet().stream()
+                .map(
+                        one ->
+                                new User(
+                                        one.getKey(),
+                                        one.getValue(),
+                                        List.copyOf(roles.get(one.getKey()))))
+                .toList();
+    }
+
+    private static List<Permission> permissions(Session session) throws SQLException {
+        return session.query(
+                "SELECT DISTINCT role, resource, action FROM permissions",
+                row -> new Permission(row.text(1), row.text(2), row.text(3)));
+    }
+}

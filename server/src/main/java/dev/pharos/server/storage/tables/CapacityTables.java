@@ -1,0 +1,125 @@
+package dev.pharos.server.storage.tables;
+
+import dev.pharos.core.config.Capacity;
+import dev.pharos.server.storage.connection.ColumnZone;
+import dev.pharos.server.storage.connection.Row;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.WriteBatch;
+import java.sql.SQLException;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Capacities: {@code group_capacity} and {@code tenant_capacity}, where 0 stands for the default.
+ */
+final class CapacityTables {
+    private final ColumnZone zone;
+
+    CapacityTables(ColumnZone zone) {
+        this.zone = zone;
+    }
+
+    /** Returns all capacities. */
+    SortedMap<Capacity.Subject, Capacity> all(Session session) throws SQLException {
+        SortedMap<Capacity.Subject, Capacity> all = new TreeMap<>();
+        for (Capacity.Kind kind : Capacity.Kind.values()) {
+            read(session, kind, "", all);
+        }
+        return all;
+    }
+
+    /** Returns the capacity of one subject if it is set, and locks it. */
+    SortedMap<Capacity.Subject, Capacity> lock(Session session, Capacity.Subject subject)
+            throws SQLException {
+        SortedMap<Capacity.Subject, Capacity> found = new TreeMap<>();
+        String where = " WHERE " + column(subject.kind()) + " = ? FOR UPDATE";
+        read(session, subject.kind(), where, found, subject.name());
+        found.keySet().removeIf(one -> !one.equals(subject));
+        return found;
+    }
+
+    private static void read(
+            Session session,
+            Capacity.Kind kind,
+            String where,
+            SortedMap<Capacity.Subject, Capacity> found,
+            Object... values)
+            throws SQLException {
+        Capacity standard = Capacity.STANDARD;
+        session.each(
+                "SELECT "
+                        + column(kind)
+                        + ", quota, max_size, max_aggr_count, max_aggr_size FROM "
+                        + table(kind)
+                        + where,
+                row ->
+                        found.put(
+                                new Capacity.Subject(kind, row.text(1)),
+                                new Capacity(
+                                        orElse(row.number(2), standard.quota()),
+                                        orElse(row.number(3), standard.contentMax()),
+                                        orElse(row.number(4), standard.aggregatesMax()),
+                                        orElse(row.number(5), standard.aggregateMax()))),
+                values);
+    }
+
+    private static int orElse(long value, int standard) {
+        return value == 0 ? standard : (int) Math.min(value, Integer.MAX_VALUE);
+    }
+
+    /**
+     * Writes a capacity.
+     *
+     * @param isNew whether it has no row yet
+     */
+    void write(
+            WriteBatch batch,
+            Capacity.Subject subject,
+            Capacity capacity,
+            boolean isNew,
+            long atMillis) {
+        String table = table(subject.kind());
+        if (isNew) {
+            batch.append(
+                    table,
+                    new Row()
+                            .with(column(subject.kind()), subject.name())
+                            .with("quota", capacity.quota())
+                            .with("max_size", capacity.contentMax())
+                            .with("max_aggr_count", capacity.aggregatesMax())
+                            .with("max_aggr_size", capacity.aggregateMax())
+                            .time("gmt_create", atMillis, zone)
+                            .time("gmt_modified", atMillis, zone));
+            return;
+        }
+        batch.add(
+                "UPDATE "
+                        + table
+                        + " SET quota = ?, max_size = ?, max_aggr_count = ?, max_aggr_size = ?,"
+                        + " gmt_modified = "
+                        + zone.place()
+                        + " WHERE "
+                        + column(subject.kind())
+                        + " = ?",
+                capacity.quota(),
+                capacity.contentMax(),
+                capacity.aggregatesMax(),
+                capacity.aggregateMax(),
+                zone.value(atMillis),
+                subject.name());
+    }
+
+    private static String table(Capacity.Kind kind) {
+        return switch (kind) {
+            case GROUP -> "group_capacity";
+            case NAMESPACE -> "tenant_capacity";
+        };
+    }
+
+    private static String column(Capacity.Kind kind) {
+        return switch (kind) {
+            case GROUP -> "group_id";
+            case NAMESPACE -> "tenant_id";
+        };
+    }
+}

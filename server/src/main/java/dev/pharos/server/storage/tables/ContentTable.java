@@ -1,0 +1,94 @@
+package dev.pharos.server.storage.tables;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.Replacements;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.connection.WriteBatch;
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Table of Nacos with a column {@code content}, as far as it has {@code cipher-} configurations.
+ */
+public record ContentTable(String name, String id, String dataKey) {
+    private static final List<String> OF_CURRENT =
+            List.of(FormalTable.NAME, "config_info_beta", "config_info_tag", GrayTables.GRAY);
+
+    /** Receives one row. */
+    public interface ContentConsumer {
+        void accept(long id, ConfigKey key, ConfigContent content);
+    }
+
+    /** Returns the tables of formal versions and gray releases that the database has. */
+    public static List<ContentTable> ofCurrent(TableColumns columns) {
+        return OF_CURRENT.stream()
+                .filter(columns::has)
+                .map(name -> of(columns, name, "id"))
+                .toList();
+    }
+
+    public static ContentTable ofHistory(TableColumns columns) {
+        return of(columns, "his_config_info", "nid");
+    }
+
+    private static ContentTable of(TableColumns columns, String name, String id) {
+        return new ContentTable(name, id, columns.orElse(name, "encrypted_data_key", "''"));
+    }
+
+    public void forEach(Session session, ContentConsumer consumer) throws SQLException {
+        select(session, "data_id LIKE ?", consumer, ConfigKey.CIPHER + "%");
+    }
+
+    /**
+     * Locks the rows of some configurations, and adds the statements that replace their contents.
+     */
+    public void replace(Session session, WriteBatch batch, Replacements replacements)
+            throws SQLException {
+        List<String> dataIds =
+                replacements.keys().stream().map(ConfigKey::dataId).distinct().toList();
+        String update =
+                "UPDATE "
+                        + name
+                        + " SET content = ?, md5 = ?, gmt_modified = gmt_modified WHERE "
+                        + id
+                        + " = ?";
+        select(
+                session,
+                "data_id IN ("
+                        + String.join(", ", Collections.nCopies(dataIds.size(), "?"))
+                        + ") FOR UPDATE",
+                (row, key, content) ->
+                        replacements
+                                .find(key, content.md5())
+                                .map(content::withText)
+                                .ifPresent(now -> batch.add(update, now.text(), now.md5(), row)),
+                dataIds.toArray());
+    }
+
+    private void select(
+            Session session, String condition, ContentConsumer consumer, Object... values)
+            throws SQLException {
+        session.each(
+                "SELECT "
+                        + id
+                        + ", tenant_id, group_id, data_id, content, "
+                        + dataKey
+                        + " FROM "
+                        + name
+                        + " WHERE "
+                        + condition,
+                row -> {
+                    ConfigKey key =
+                            new ConfigKey(Namespace.of(row.text(2)), row.text(3), row.text(4));
+                    if (key.isCipher()) { // the column may ignore case
+                        consumer.accept(
+                                row.number(1), key, ConfigContent.of(row.text(5), "", row.text(6)));
+                    }
+                },
+                values);
+    }
+}

@@ -1,0 +1,276 @@
+package dev.pharos.server.storage.tables;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.server.storage.DatabaseReport;
+import dev.pharos.server.storage.DatabaseReport.OddRows;
+import dev.pharos.server.storage.MysqlSettings;
+import dev.pharos.server.storage.changelog.SchemaMigrations;
+import dev.pharos.server.storage.connection.Connector;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.mysql.SqlFailures;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Examines the tables that a node would use, and changes nothing. */
+public final class DatabaseInspector {
+    private static final String CONFIGS = "config_info";
+
+    /**
+     * Time for one answer. InnoDB counts rows by reading them, which takes long in a large history.
+     */
+    private static final Duration ANSWER_MAX = Duration.ofMinutes(10);
+
+    /** Text that a Nacos reads as a regular expression, and Pharos as plain text. */
+    private static final Pattern EXPRESSION =
+            Pattern.compile("\\.\\*:|:\\.\\*|/\\.\\*|[|()\\[\\]{}+?^$\\\\]");
+
+    private static final int IPV6_LENGTH = 50;
+
+    private static final List<String> TABLES =
+            List.of(
+                    CONFIGS,
+                    "config_info_gray",
+                    "config_info_beta",
+                    "config_info_tag",
+                    "his_config_info",
+                    "tenant_info",
+                    "users",
+                    "roles",
+                    "permissions");
+
+    /** Condition on rows of one kind, as {@code SELECT} of their keys. */
+    private record Kind(String name, String from, String effect) {}
+
+    private static final List<Kind> KINDS =
+            List.of(
+                    new Kind(
+                            "no md5",
+                            "config_info c WHERE md5 IS NULL OR md5 = ''",
+                            "it is computed from the content"),
+                    new Kind(
+                            "namespace NULL",
+                            "config_info c WHERE tenant_id IS NULL",
+                            "they belong to the public namespace"),
+                    new Kind(
+                            "no group",
+                            "config_info c WHERE group_id IS NULL OR group_id = ''",
+                            "they stay, but are not served, as no client can ask for them"),
+                    new Kind(
+                            "duplicates",
+                            "config_info c JOIN config_info d ON c.data_id = d.data_id AND"
+                                    + " c.group_id = d.group_id AND COALESCE(c.tenant_id, '') ="
+                                    + " COALESCE(d.tenant_id, '') AND c.id > d.id",
+                            "the newest one is served"),
+                    new Kind(
+                            "public twins of Nacos 3",
+                            "config_info c JOIN config_info d ON c.data_id = d.data_id AND"
+                                    + " c.group_id = d.group_id AND c.tenant_id = 'public' AND"
+                                    + " d.tenant_id = ''",
+                            "they count as one, and both are written"),
+                    new Kind(
+                            "public twins that differ",
+                            "config_info c JOIN config_info d ON c.data_id = d.data_id AND"
+                                    + " c.group_id = d.group_id AND c.tenant_id = 'public' AND"
+                                    + " d.tenant_id = '' AND c.content <> d.content",
+                            "that of a user is served, and of two the newer one"),
+                    new Kind(
+                            "namespace without a row in tenant_info",
+                            "config_info c WHERE tenant_id NOT IN ('', 'public') AND tenant_id NOT"
+                                    + " IN (SELECT tenant_id FROM tenant_info)",
+                            "they are served, but lists of namespaces lack theirs"));
+
+    private DatabaseInspector() {}
+
+    /**
+     * Examines the database. Blocks.
+     *
+     * @throws IOException with one line that says why it cannot be read
+     */
+    public static DatabaseReport inspect(MysqlSettings settings) throws IOException {
+        Connector connector = new Connector(settings.databases());
+        for (int attempt = 1; ; attempt++) {
+            try (Session session = connector.open(() -> {})) {
+                session.waitAtMost(ANSWER_MAX);
+                session.update("SET SESSION lock_wait_timeout = " + ANSWER_MAX.toSeconds());
+                session.update("SET SESSION TRANSACTION READ ONLY");
+                session.rollback();
+                return inspect(session, connector.place());
+            } catch (SQLException e) {
+                if (attempt >= settings.databases().size()) {
+                    throw new IOException(
+                            connector.place() + " cannot be read: " + SqlFailures.message(e), e);
+                }
+                connector.next();
+            }
+        }
+    }
+
+    private static DatabaseReport inspect(Session session, String place) throws SQLException {
+        TableColumns columns = TableColumns.read(session);
+        Map<String, Long> counts = new LinkedHashMap<>();
+        for (String table : TABLES) {
+            if (columns.has(table)) {
+                counts.put(
+                        table,
+                        session.query("SELECT COUNT(*) FROM " + table, row -> row.number(1))
+                                .getFirst());
+            }
+        }
+        List<OddRows> odd = new ArrayList<>();
+        for (Kind kind : columns.has(CONFIGS) ? KINDS : List.<Kind>of()) {
+            if (columns.has("tenant_info") || !kind.from().contains("tenant_info")) {
+                find(session, kind).ifPresent(odd::add);
+            }
+        }
+        if (columns.has(CONFIGS)) {
+            findStaleMd5(session).ifPresent(odd::add);
+        }
+        if (columns.has("permissions")) {
+            findExpressions(session).ifPresent(odd::add);
+        }
+        String server = session.query("SELECT VERSION()", row -> row.text(1)).getFirst();
+        return new DatabaseReport(
+                place, server, schema(columns), counts, odd, start(session, columns));
+    }
+
+    private static Optional<OddRows> find(Session session, Kind kind) throws SQLException {
+        return session
+                .query(
+                        "SELECT COUNT(*), MIN(CONCAT(COALESCE(NULLIF(c.tenant_id, ''), 'public'),"
+                                + " '/', COALESCE(c.group_id, ''), '/', c.data_id)) FROM "
+                                + kind.from(),
+                        row -> new OddRows(kind.name(), row.number(1), row.text(2), kind.effect()))
+                .stream()
+                .filter(one -> one.count() > 0)
+                .findFirst();
+    }
+
+    /** Compares here, because MySQL 9.6 has no function for it. */
+    private static Optional<OddRows> findStaleMd5(Session session) throws SQLException {
+        List<String> stale = new ArrayList<>();
+        session.each(
+                "SELECT COALESCE(NULLIF(tenant_id, ''), 'public'), group_id, data_id, md5, content"
+                        + " FROM config_info WHERE md5 <> '' AND group_id <> ''",
+                row -> {
+                    if (!row.text(4).equals(ConfigContent.of(row.text(5), "", "").md5())) {
+                        stale.add(row.text(1) + "/" + row.text(2) + "/" + row.text(3));
+                    }
+                });
+        return stale.stream()
+                .min(Comparator.naturalOrder())
+                .map(
+                        first ->
+                                new OddRows(
+                                        "md5 of another content",
+                                        stale.size(),
+                                        first,
+                                        "it is computed from the content"));
+    }
+
+    private static Optional<OddRows> findExpressions(Session session) throws SQLException {
+        List<String> found =
+                session
+                        .query(
+                                "SELECT resource FROM permissions ORDER BY resource",
+                                row -> row.text(1))
+                        .stream()
+                        .filter(EXPRESSION.asPredicate())
+                        .toList();
+        return found.stream()
+                .findFirst()
+                .map(
+                        first ->
+                                new OddRows(
+                                        "permission with a regular expression",
+                                        found.size(),
+                                        first,
+                                        "only * is a wildcard here, so they allow less"));
+    }
+
+    /**
+     * Returns what a start does with times, if the URL names another zone than the database has.
+     */
+    private static Optional<String> ofZones(Session session, TableColumns columns)
+            throws SQLException {
+        ZoneOffset own =
+                ZoneOffset.ofTotalSeconds(
+                        session.query(
+                                        "SELECT TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(), NOW())",
+                                        row -> (int) row.number(1))
+                                .getFirst());
+        Instant now =
+                Instant.ofEpochMilli(
+                        session.query("SELECT UNIX_TIMESTAMP()", row -> row.millis(1)).getFirst());
+        return columns.urlZone()
+                .zone()
+                .filter(zone -> !zone.getRules().getOffset(now).equals(own))
+                .map(
+                        zone ->
+                                ("writes the times of %s in %s, as the URL says and a Nacos does;"
+                                                + " the database has %s")
+                                        .formatted(
+                                                columns.configZone().zone().isPresent()
+                                                        ? "configurations and their history"
+                                                        : "the history",
+                                                zone,
+                                                ZoneId.ofOffset("UTC", own)));
+    }
+
+    /** Returns the versions by the columns that each of them has changed. */
+    private static String schema(TableColumns columns) {
+        if (!columns.has(CONFIGS)) {
+            return "none";
+        }
+        if (columns.has("config_info_gray")) {
+            return columns.has("config_info_beta") ? "Nacos 2.5.0" : "Nacos 2.5.1 to 3.0";
+        }
+        long key = columns.length(CONFIGS, "encrypted_data_key");
+        if (key > 0) {
+            return key == TableColumns.KEY_LENGTH ? "Nacos 2.4" : "Nacos 2.1 to 2.3";
+        }
+        if (columns.length(CONFIGS, "src_ip") >= IPV6_LENGTH) {
+            return "Nacos 1.4.1 to 2.0";
+        }
+        return columns.has("permissions") ? "Nacos 1.2 to 1.4.0" : "Nacos 1.1";
+    }
+
+    private static List<String> start(Session session, TableColumns columns) throws SQLException {
+        if (!columns.has(CONFIGS) || !columns.has("his_config_info")) {
+            return List.of(
+                    "stops, as the tables of Nacos are missing: conf/mysql-schema.sql creates"
+                            + " them");
+        }
+        List<String> steps = new ArrayList<>();
+        steps.add(
+                SchemaMigrations.isComplete(session, columns)
+                        ? "uses the tables pharos_state and pharos_change as they are"
+                        : "adds the tables pharos_state and pharos_change, and changes no others");
+        ofZones(session, columns).ifPresent(steps::add);
+        boolean isNarrow =
+                !session.query(
+                                "SELECT character_set_name FROM information_schema.columns WHERE"
+                                        + " table_schema = DATABASE() AND table_name ="
+                                        + " 'config_info' AND column_name = 'content' AND"
+                                        + " character_set_name <> 'utf8mb4'",
+                                row -> row.text(1))
+                        .isEmpty();
+        if (isNarrow) {
+            steps.add(
+                    "refuses configurations with characters of four bytes, such as emoji, as the"
+                            + " column is not in utf8mb4");
+        }
+        return steps;
+    }
+}

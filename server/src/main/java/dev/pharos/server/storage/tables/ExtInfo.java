@@ -1,0 +1,100 @@
+package dev.pharos.server.storage.tables;
+
+import dev.pharos.core.config.Author;
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.Configuration.AuditStamp;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.HistoryRow;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Facts about a former version in the column {@code ext_info} of the history. Source: Nacos 2.5,
+ * which has no member for the time of the publish, and passes over ours.
+ */
+record ExtInfo(Map<String, String> members) {
+    private static final String TYPE = "type";
+    private static final String TAGS = "config_tags";
+    private static final String DESC = "c_desc";
+    private static final String USE = "c_use";
+    private static final String EFFECT = "effect";
+    private static final String SCHEMA = "c_schema";
+    private static final String USER = "src_user";
+    private static final String GRAY_NAME = "gray_name";
+    private static final String GRAY_RULE = "gray_rule";
+    private static final String PUBLISHED = "pharos_published";
+
+    static ExtInfo read(String text) {
+        return new ExtInfo(FlatJson.read(text));
+    }
+
+    static String write(HistoryRow.RowWithBody change) {
+        HistoryRow row = change.row();
+        ConfigMetadata metadata = change.body().metadata();
+        Map<String, Object> members = new LinkedHashMap<>();
+        members.put(TYPE, row.type());
+        metadata.tags().ifPresent(tags -> members.put(TAGS, String.join(",", tags)));
+        metadata.desc().ifPresent(text -> members.put(DESC, text));
+        metadata.use().ifPresent(text -> members.put(USE, text));
+        metadata.effect().ifPresent(text -> members.put(EFFECT, text));
+        metadata.schema().ifPresent(text -> members.put(SCHEMA, text));
+        row.gray()
+                .ifPresent(
+                        rule -> {
+                            members.put(GRAY_NAME, rule.name());
+                            members.put(GRAY_RULE, GrayRuleJson.write(rule));
+                        });
+        members.put(USER, row.published().author().user());
+        members.put(PUBLISHED, row.published().atMillis());
+        members.values().removeIf(""::equals);
+        return FlatJson.write(members);
+    }
+
+    String type() {
+        return find(TYPE).orElse("text");
+    }
+
+    ConfigMetadata metadata(Optional<String> app) {
+        return new ConfigMetadata(
+                app,
+                find(TAGS).map(tags -> List.of(tags.split(",", -1))),
+                find(DESC),
+                find(USE),
+                find(EFFECT),
+                find(SCHEMA));
+    }
+
+    /**
+     * Returns the rule of the gray release with this name; one that is not here has no addresses.
+     */
+    GrayRelease.Rule rule(String name) {
+        return find(GRAY_RULE)
+                .flatMap(GrayRuleJson::read)
+                .orElseGet(
+                        () ->
+                                name.equals(GrayRelease.AddressRule.NAME)
+                                        ? new GrayRelease.AddressRule("")
+                                        : new GrayRelease.TagRule(name.replaceFirst("^tag_", "")));
+    }
+
+    /**
+     * Returns who has published the version, and when; the time is 0 if nothing tells it.
+     *
+     * @param previous the change before that of this row, which counts unless it is contradicted
+     */
+    AuditStamp published(Optional<AuditStamp> previous) {
+        Optional<String> user = find(USER);
+        Optional<Long> millis =
+                find(PUBLISHED).filter(text -> text.matches("\\d{1,18}")).map(Long::valueOf);
+        return previous.filter(one -> user.map(one.author().user()::equals).orElse(true))
+                .filter(one -> millis.map(at -> at == one.atMillis()).orElse(true))
+                .orElseGet(
+                        () -> new AuditStamp(new Author(user.orElse(""), ""), millis.orElse(0L)));
+    }
+
+    private Optional<String> find(String name) {
+        return Optional.ofNullable(members.get(name));
+    }
+}

@@ -1,0 +1,301 @@
+package dev.pharos.server.storage.tables;
+
+import dev.pharos.core.config.Author;
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.Configuration.AuditStamp;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.storage.connection.ColumnZone;
+import dev.pharos.server.storage.connection.ResultRow;
+import dev.pharos.server.storage.connection.Row;
+import dev.pharos.server.storage.connection.RowId;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.connection.WriteBatch;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.function.Consumer;
+
+/** Formal versions of configurations: {@code config_info} and {@code config_tags_relation}. */
+public final class FormalTable {
+    public static final String NAME = "config_info";
+    private static final String LABELS = "config_tags_relation";
+    private static final String SELECT_LABELS = "SELECT id, tag_name FROM " + LABELS;
+    private static final String DEFAULT_TYPE = "text";
+
+    /**
+     * Of several rows for one configuration, the one of a person wins over one that Nacos has
+     * copied, and then the newer one.
+     */
+    static final Comparator<Stored> PREFERENCE =
+            Comparator.comparing((Stored row) -> !row.isMirror())
+                    .thenComparingLong(row -> row.config().modified().atMillis())
+                    .thenComparingLong(row -> row.config().id());
+
+    private final TableColumns columns;
+    private final ColumnZone zone;
+    private final PublicTenant tenants;
+    private final String select;
+
+    /** A row, and the spelling of its namespace. */
+    record Stored(String tenant, Configuration config) {
+        boolean isMirror() {
+            return config.modified().author().user().equals(PublicTenant.MIRROR_USER);
+        }
+    }
+
+    /**
+     * A row without its content.
+     *
+     * @param length of the content in bytes; negative if it was not asked for
+     */
+    record Summary(Stored stored, String md5, long length) {}
+
+    FormalTable(TableColumns columns, PublicTenant tenants) {
+        this.columns = columns;
+        this.zone = columns.configZone();
+        this.tenants = tenants;
+        this.select = select("content", "");
+    }
+
+    private String select(String content, String more) {
+        return "SELECT id, data_id, group_id, tenant_id, "
+                + content
+                + ", type, "
+                + columns.orElse(NAME, "encrypted_data_key", "''")
+                + ", app_name, c_desc, c_use, effect, c_schema, src_user, src_ip, "
+                + zone.select("gmt_create")
+                + ", "
+                + zone.select("gmt_modified")
+                + more
+                + " FROM "
+                + NAME;
+    }
+
+    /** Passes on all rows; those without a group belong to no configuration and are left out. */
+    void all(Session session, Consumer<Stored> consumer) throws SQLException {
+        Map<Long, List<String>> labels = labels(session);
+        session.each(select + " WHERE group_id <> ''", row -> consumer.accept(read(row, labels)));
+    }
+
+    /**
+     * Passes on all rows as {@link #all} does, without their contents.
+     *
+     * @param computesMd5 whether the md5 is that of the content, instead of the column's
+     */
+    void summaries(
+            Session session, boolean computesMd5, boolean hasLength, Consumer<Summary> consumer)
+            throws SQLException {
+        Map<Long, List<String>> labels = labels(session);
+        String more =
+                (computesMd5 ? ", content" : ", md5") // MySQL 9.6 has no MD5()
+                        + (hasLength ? ", LENGTH(content)" : ", -1");
+        session.each(
+                select("''", more) + " WHERE group_id <> ''",
+                row ->
+                        consumer.accept(
+                                new Summary(
+                                        read(row, labels),
+                                        computesMd5
+                                                ? ConfigContent.of(row.text(17), "", "").md5()
+                                                : row.text(17),
+                                        row.number(18))));
+    }
+
+    private static Map<Long, List<String>> labels(Session session) throws SQLException {
+        Map<Long, List<String>> labels = new HashMap<>();
+        session.each(SELECT_LABELS + " ORDER BY nid", row -> addLabel(labels, row));
+        return labels;
+    }
+
+    private static void addLabel(Map<Long, List<String>> labels, ResultRow row)
+            throws SQLException {
+        labels.computeIfAbsent(row.number(1), _ -> new ArrayList<>()).add(row.text(2));
+    }
+
+    /**
+     * Returns the queries that lock the rows of some configurations, and read their tags.
+     *
+     * @param found receives the rows of each, the valid one first
+     */
+    List<Session.Query> lock(Set<ConfigKey> keys, Map<ConfigKey, List<Stored>> found) {
+        // One condition for each group, as the database takes longer for one for each row.
+        Map<List<Object>, List<ConfigKey>> groups = new HashMap<>();
+        for (ConfigKey key : keys) {
+            groups.computeIfAbsent(List.of(key.namespace(), key.group()), _ -> new ArrayList<>())
+                    .add(key);
+        }
+        StringJoiner conditions = new StringJoiner(" OR ", " WHERE ", "");
+        List<Object> values = new ArrayList<>();
+        for (List<ConfigKey> some : groups.values()) {
+            ConfigKey first = some.getFirst();
+            conditions.add(
+                    "group_id = ? AND "
+                            + PublicTenant.condition(first.namespace().isPublic())
+                            + " AND data_id IN ("
+                            + String.join(", ", Collections.nCopies(some.size(), "?"))
+                            + ")");
+            values.add(first.group());
+            values.add(first.namespace().id());
+            some.forEach(key -> values.add(key.dataId()));
+        }
+        Map<Long, List<String>> labels = new HashMap<>();
+        return List.of(
+                new Session.Query(
+                        SELECT_LABELS
+                                + " WHERE id IN (SELECT id FROM "
+                                + NAME
+                                + conditions
+                                + ") ORDER BY nid",
+                        values,
+                        row -> addLabel(labels, row)),
+                new Session.Query(
+                        select + conditions + " FOR UPDATE",
+                        values,
+                        row -> {
+                            Stored one = read(row, labels);
+                            if (keys.contains(one.config().key())) { // not just similar
+                                List<Stored> same =
+                                        found.computeIfAbsent(
+                                                one.config().key(), _ -> new ArrayList<>());
+                                same.add(one);
+                                same.sort(PREFERENCE.reversed());
+                            }
+                        }));
+    }
+
+    private Stored read(ResultRow row, Map<Long, List<String>> labels) throws SQLException {
+        ConfigKey key = new ConfigKey(Namespace.of(row.text(4)), row.text(3), row.text(2));
+        Author author = new Author(row.text(13), row.text(14));
+        return new Stored(
+                row.text(4),
+                new Configuration(
+                        key,
+                        row.number(1),
+                        ConfigContent.of( // the md5 in the table may be missing or wrong
+                                row.text(5), row.optional(6).orElse(DEFAULT_TYPE), row.text(7)),
+                        new ConfigMetadata(
+                                row.optional(8),
+                                Optional.ofNullable(labels.get(row.number(1))),
+                                row.optional(9),
+                                row.optional(10),
+                                row.optional(11),
+                                row.optional(12)),
+                        new AuditStamp(author, zone.millis(row, 15)),
+                        new AuditStamp(author, zone.millis(row, 16))));
+    }
+
+    /** Writes a configuration over its rows, and returns the id of the main one. */
+    RowId write(WriteBatch batch, Configuration config, List<Stored> rows) {
+        RowId mainId = RowId.of(0);
+        String user = config.modified().author().user();
+        for (String tenant : tenants.written(config.key().namespace())) {
+            boolean isMain = user.equals(config.modified().author().user());
+            Row row = row(config, user);
+            Optional<Stored> old =
+                    rows.stream().filter(one -> one.tenant().equals(tenant)).findFirst();
+            RowId id;
+            Row key = key(config, tenant);
+            if (old.isPresent()) {
+                id = RowId.of(old.get().config().id());
+                batch.change(NAME, key.with("id", id), row);
+            } else {
+                id = batch.insert(NAME, key.and(row));
+            }
+            Optional<List<String>> labels = config.metadata().tags();
+            if (labels.isPresent()
+                    && !labels.equals(old.flatMap(one -> one.config().metadata().tags()))) {
+                writeLabels(batch, id, tenant, config.key(), labels.get());
+            }
+            mainId = isMain ? id : mainId;
+            user = PublicTenant.MIRROR_USER; // of the second row, if there is one
+        }
+        return mainId;
+    }
+
+    /** Adds a configuration with its own id to a table that was empty. */
+    void insert(WriteBatch batch, Configuration config) {
+        String tenant = tenants.written(config.key().namespace()).getFirst();
+        RowId id = RowId.of(config.id());
+        batch.append(
+                NAME,
+                key(config, tenant)
+                        .with("id", id)
+                        .and(row(config, config.modified().author().user())));
+        config.metadata()
+                .tags()
+                .ifPresent(tags -> writeLabels(batch, id, tenant, config.key(), tags));
+    }
+
+    /** Deletes the tags of rows that were deleted by hand; a new row could get their id. */
+    public static void removeOrphanedTags(Session session) throws SQLException {
+        session.update("DELETE FROM " + LABELS + " WHERE id NOT IN (SELECT id FROM " + NAME + ")");
+    }
+
+    private Row key(Configuration config, String tenant) {
+        return new Row()
+                .with("data_id", config.key().dataId())
+                .with("group_id", config.key().group())
+                .with("tenant_id", tenant)
+                .time("gmt_create", config.created().atMillis(), zone);
+    }
+
+    private Row row(Configuration config, String user) {
+        ConfigContent content = config.content();
+        ConfigMetadata metadata = config.metadata();
+        Row row =
+                new Row()
+                        .with("content", content.text())
+                        .with("md5", content.md5())
+                        .with("type", content.type())
+                        .with("app_name", metadata.app().orElse(""))
+                        .with("c_desc", metadata.desc().orElse(null))
+                        .with("c_use", metadata.use().orElse(null))
+                        .with("effect", metadata.effect().orElse(null))
+                        .with("c_schema", metadata.schema().orElse(null))
+                        .with("src_user", user)
+                        .with(
+                                "src_ip",
+                                columns.cut(NAME, "src_ip", config.modified().author().ip()))
+                        .time("gmt_modified", config.modified().atMillis(), zone);
+        return columns.has(NAME, "encrypted_data_key")
+                ? row.with("encrypted_data_key", content.encryptedKey())
+                : row;
+    }
+
+    private static void writeLabels(
+            WriteBatch batch, RowId id, String tenant, ConfigKey key, List<String> labels) {
+        if (id.isKnown()) {
+            batch.add("DELETE FROM " + LABELS + " WHERE id = ?", id.value());
+        }
+        for (String label : labels.stream().distinct().toList()) {
+            batch.append(
+                    LABELS,
+                    new Row()
+                            .with("id", id)
+                            .with("tag_name", label)
+                            .with("tag_type", "")
+                            .with("data_id", key.dataId())
+                            .with("group_id", key.group())
+                            .with("tenant_id", tenant));
+        }
+    }
+
+    void remove(WriteBatch batch, List<Stored> rows) {
+        for (Stored row : rows) {
+            long id = row.config().id();
+            batch.add("DELETE FROM " + NAME + " WHERE id = ?", id);
+            batch.add("DELETE FROM " + LABELS + " WHERE id = ?", id);
+        }
+    }
+}

@@ -1,0 +1,233 @@
+package dev.pharos.server.storage.tables;
+
+import dev.pharos.core.config.Author;
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.Configuration.AuditStamp;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.storage.connection.ColumnZone;
+import dev.pharos.server.storage.connection.ResultRow;
+import dev.pharos.server.storage.connection.Row;
+import dev.pharos.server.storage.connection.RowId;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.connection.WriteBatch;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Gray releases. Nacos 2.5 has one table for all of them, and uses the two older ones beside it if
+ * they exist. So all are written, and a version that only an old one has counts too.
+ */
+final class GrayTables {
+    static final String GRAY = "config_info_gray";
+    private static final String BETA = "config_info_beta";
+    private static final String TAG = "config_info_tag";
+
+    /** Order in which the valid row is the last: that of a person, and then the newer one. */
+    private static final String ORDER =
+            " ORDER BY src_user <=> '" + PublicTenant.MIRROR_USER + "' DESC, gmt_modified";
+
+    private final TableColumns columns;
+    private final ColumnZone zone;
+    private final PublicTenant tenants;
+
+    /** A gray release, and the configuration that it belongs to. */
+    record Stored(ConfigKey key, GrayRelease release) {}
+
+    GrayTables(TableColumns columns, PublicTenant tenants) {
+        this.columns = columns;
+        this.zone = columns.configZone();
+        this.tenants = tenants;
+    }
+
+    /** Returns all gray releases. */
+    List<Stored> all(Session session) throws SQLException {
+        return read(session, "", "");
+    }
+
+    /** Returns the gray releases of a configuration, and locks them. */
+    List<GrayRelease> lock(Session session, ConfigKey key) throws SQLException {
+        String where =
+                " WHERE data_id = ? AND group_id = ? AND "
+                        + PublicTenant.condition(key.namespace().isPublic());
+        return read(session, where, " FOR UPDATE", key.dataId(), key.group(), key.namespace().id())
+                .stream()
+                .filter(one -> one.key().equals(key)) // some tables ignore upper case
+                .map(Stored::release)
+                .toList();
+    }
+
+    private List<Stored> read(Session session, String where, String end, Object... values)
+            throws SQLException {
+        Map<ConfigKey, Map<String, GrayRelease>> found = new HashMap<>();
+        for (String table : List.of(TAG, BETA, GRAY)) { // a later one wins
+            if (columns.has(table)) {
+                String rule =
+                        switch (table) {
+                            case GRAY -> "gray_rule";
+                            case BETA -> "beta_ips";
+                            default -> "tag_id";
+                        };
+                session.each(
+                        "SELECT id, data_id, group_id, tenant_id, content, "
+                                + columns.orElse(table, "encrypted_data_key", "''")
+                                + ", app_name, src_user, src_ip, "
+                                + zone.select("gmt_create")
+                                + ", "
+                                + zone.select("gmt_modified")
+                                + ", "
+                                + rule
+                                + " FROM "
+                                + table
+                                + where
+                                + ORDER
+                                + end,
+                        row -> add(found, table, row),
+                        values);
+            }
+        }
+        List<Stored> all = new ArrayList<>();
+        found.forEach(
+                (key, releases) -> releases.values().forEach(r -> all.add(new Stored(key, r))));
+        return all;
+    }
+
+    private void add(Map<ConfigKey, Map<String, GrayRelease>> found, String table, ResultRow row)
+            throws SQLException {
+        String text = row.text(12);
+        Optional<GrayRelease.Rule> rule =
+                switch (table) {
+                    case GRAY -> GrayRuleJson.read(text);
+                    case BETA -> Optional.of(new GrayRelease.AddressRule(text));
+                    default -> Optional.of(new GrayRelease.TagRule(text));
+                };
+        if (rule.isEmpty()) {
+            return;
+        }
+        Author author = new Author(row.text(8), row.text(9));
+        GrayRelease release =
+                new GrayRelease(
+                        rule.get(),
+                        row.number(1),
+                        ConfigContent.of(row.text(5), "text", row.text(6)),
+                        row.text(7),
+                        new AuditStamp(author, zone.millis(row, 10)),
+                        new AuditStamp(author, zone.millis(row, 11)));
+        ConfigKey key = new ConfigKey(Namespace.of(row.text(4)), row.text(3), row.text(2));
+        found.computeIfAbsent(key, _ -> new HashMap<>()).put(rule.get().name(), release);
+    }
+
+    /** Writes a gray release to all tables that can hold it, and returns its id. */
+    RowId write(Session session, WriteBatch batch, ConfigKey key, GrayRelease release)
+            throws SQLException {
+        List<RowId> written = new ArrayList<>();
+        for (String table : tablesOf(release.rule())) {
+            String user = release.modified().author().user();
+            for (String tenant : tenants.written(key.namespace())) {
+                Row row = row(table, release, user);
+                List<Long> old = ids(session, table, key, tenant, release.rule());
+                Row place =
+                        new Row()
+                                .with("data_id", key.dataId())
+                                .with("group_id", key.group())
+                                .with("tenant_id", tenant)
+                                .time("gmt_create", release.created().atMillis(), zone);
+                if (old.isEmpty()) {
+                    written.add(batch.insert(table, place.and(row)));
+                } else {
+                    RowId id = RowId.of(old.getFirst());
+                    batch.change(table, place.with("id", id), row);
+                    written.add(id);
+                }
+                user = PublicTenant.MIRROR_USER; // of the second row, if there is one
+            }
+        }
+        return written.getFirst();
+    }
+
+    void remove(Session session, WriteBatch batch, ConfigKey key, GrayRelease.Rule rule)
+            throws SQLException {
+        for (String table : tablesOf(rule)) {
+            for (String tenant : tenants.written(key.namespace())) {
+                for (long id : ids(session, table, key, tenant, rule)) {
+                    batch.add("DELETE FROM " + table + " WHERE id = ?", id);
+                }
+            }
+        }
+    }
+
+    /** Returns the tables for a rule, the newest first. */
+    private List<String> tablesOf(GrayRelease.Rule rule) {
+        String old =
+                switch (rule) {
+                    case GrayRelease.AddressRule _ -> BETA;
+                    case GrayRelease.TagRule _ -> TAG;
+                };
+        return List.of(GRAY, old).stream().filter(columns::has).toList();
+    }
+
+    private static List<Long> ids(
+            Session session, String table, ConfigKey key, String tenant, GrayRelease.Rule rule)
+            throws SQLException {
+        String name =
+                switch (table) {
+                    case GRAY -> "gray_name";
+                    case TAG -> "tag_id";
+                    default -> "''";
+                };
+        String value =
+                switch (rule) {
+                    case GrayRelease.TagRule(String tag) when table.equals(TAG) -> tag;
+                    case GrayRelease.Rule any -> table.equals(GRAY) ? any.name() : "";
+                };
+        List<String> wanted = List.of(key.dataId(), key.group(), tenant, value);
+        List<Long> ids = new ArrayList<>();
+        session.each(
+                "SELECT id, data_id, group_id, tenant_id, "
+                        + name
+                        + " FROM "
+                        + table
+                        + " WHERE data_id = ? AND group_id = ? AND tenant_id = ? AND "
+                        + name
+                        + " = ? FOR UPDATE",
+                row -> {
+                    List<String> found =
+                            List.of(row.text(2), row.text(3), row.text(4), row.text(5));
+                    if (found.equals(wanted)) { // some tables ignore upper case
+                        ids.add(row.number(1));
+                    }
+                },
+                wanted.toArray());
+        return ids;
+    }
+
+    private Row row(String table, GrayRelease release, String user) {
+        Row row =
+                new Row()
+                        .with("content", release.content().text())
+                        .with("md5", release.content().md5())
+                        .with("app_name", release.app())
+                        .with("src_user", user)
+                        .with(
+                                "src_ip",
+                                columns.cut(table, "src_ip", release.modified().author().ip()))
+                        .time("gmt_modified", release.modified().atMillis(), zone);
+        if (columns.has(table, "encrypted_data_key")) {
+            row.with("encrypted_data_key", release.content().encryptedKey());
+        }
+        if (table.equals(GRAY)) {
+            return row.with("gray_name", release.rule().name())
+                    .with("gray_rule", GrayRuleJson.write(release.rule()));
+        }
+        return switch (release.rule()) {
+            case GrayRelease.AddressRule(String ips) -> row.with("beta_ips", ips);
+            case GrayRelease.TagRule(String tag) -> row.with("tag_id", tag);
+        };
+    }
+}

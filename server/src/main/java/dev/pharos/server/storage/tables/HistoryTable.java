@@ -1,0 +1,222 @@
+package dev.pharos.server.storage.tables;
+
+import dev.pharos.core.config.Author;
+import dev.pharos.core.config.CommitStamp;
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.Configuration.AuditStamp;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.storage.connection.ColumnZone;
+import dev.pharos.server.storage.connection.ResultRow;
+import dev.pharos.server.storage.connection.Row;
+import dev.pharos.server.storage.connection.RowId;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.connection.WriteBatch;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Former versions of configurations: {@code his_config_info}. */
+public final class HistoryTable {
+    private static final String NAME = "his_config_info";
+    private static final String GRAY = "gray";
+
+    /** Rows that a node keeps in memory, without their contents, when it starts. */
+    private static final int LOADED_MAX = 50_000;
+
+    private static final int DELETED_AT_ONCE = 1_000;
+
+    private final TableColumns columns;
+    private final ColumnZone zone;
+    private final String keyColumns;
+
+    /** The formal version of a configuration, or the gray release with this name. */
+    private record Release(ConfigKey key, String gray) {}
+
+    public HistoryTable(TableColumns columns) {
+        this.columns = columns;
+        this.zone = columns.urlZone();
+        this.keyColumns =
+                "nid, data_id, group_id, tenant_id, app_name, "
+                        + columns.orElse(NAME, "gray_name", "''")
+                        + ", "
+                        + columns.orElse(NAME, "ext_info", "''");
+    }
+
+    /** Returns the newest rows, newest first. */
+    List<HistoryRow> newest(Session session) throws SQLException {
+        long first =
+                session
+                        .query(
+                                "SELECT nid FROM "
+                                        + NAME
+                                        + " ORDER BY nid DESC LIMIT 1 OFFSET "
+                                        + (LOADED_MAX - 1),
+                                row -> row.number(1))
+                        .stream()
+                        .findFirst()
+                        .orElse(0L);
+        List<HistoryRow> rows = new ArrayList<>();
+        Map<Release, AuditStamp> published = new HashMap<>();
+        session.each(
+                "SELECT "
+                        + keyColumns
+                        + ", op_type, md5, LENGTH(content), src_user, src_ip, "
+                        + zone.select("gmt_modified")
+                        + " FROM "
+                        + NAME
+                        + " WHERE nid >= ? ORDER BY nid",
+                row -> rows.add(read(row, published)),
+                first);
+        return rows.reversed();
+    }
+
+    /**
+     * Reads a row.
+     *
+     * @param published last change of each release in the older rows; receives that of this row
+     */
+    private HistoryRow read(ResultRow row, Map<Release, AuditStamp> published) throws SQLException {
+        Release release = new Release(key(row), row.text(6));
+        ExtInfo info = ExtInfo.read(row.text(7));
+        HistoryRow.Operation operation = operation(row.text(8).strip());
+        AuditStamp changed =
+                new AuditStamp(new Author(row.text(11), row.text(12)), zone.millis(row, 13));
+        Optional<AuditStamp> previous =
+                Optional.ofNullable(
+                        operation == HistoryRow.Operation.DELETE
+                                ? published.remove(release)
+                                : published.put(release, changed));
+        return new HistoryRow(
+                row.number(1),
+                release.key(),
+                operation,
+                row.text(9),
+                info.type(),
+                row.number(10),
+                info.metadata(row.optional(5)).withoutLargeSchema(),
+                row.optional(6).map(info::rule),
+                operation == HistoryRow.Operation.INSERT ? changed : info.published(previous),
+                changed);
+    }
+
+    private static ConfigKey key(ResultRow row) throws SQLException {
+        return new ConfigKey(Namespace.of(row.text(4)), row.text(3), row.text(2));
+    }
+
+    private static HistoryRow.Operation operation(String letter) {
+        for (HistoryRow.Operation operation : HistoryRow.Operation.values()) {
+            if (operation.letter().equals(letter)) {
+                return operation;
+            }
+        }
+        return HistoryRow.Operation.UPDATE;
+    }
+
+    /** Passes on the contents of all rows from this number on, in their order. */
+    void bodies(Session session, long first, MysqlHistoryStore.BodyConsumer consumer)
+            throws SQLException {
+        session.each(
+                selectBody() + " WHERE nid >= ? ORDER BY nid",
+                row -> consumer.accept(row.number(1), body(row)),
+                first);
+    }
+
+    private String selectBody() {
+        return "SELECT "
+                + keyColumns
+                + ", content, "
+                + columns.orElse(NAME, "encrypted_data_key", "''")
+                + " FROM "
+                + NAME;
+    }
+
+    private static HistoryRow.Body body(ResultRow row) throws SQLException {
+        ExtInfo info = ExtInfo.read(row.text(7));
+        return new HistoryRow.Body(
+                key(row),
+                ConfigContent.of(row.text(8), info.type(), row.text(9)),
+                info.metadata(row.optional(5)));
+    }
+
+    /** Returns the content of a row. */
+    Optional<HistoryRow.Body> body(Session session, long number) throws SQLException {
+        return session.query(selectBody() + " WHERE nid = ?", HistoryTable::body, number).stream()
+                .findFirst();
+    }
+
+    /**
+     * Writes a row, and returns its number. Tables before Nacos 2.5 have no place for changes of
+     * gray releases: an older server would take them for the formal one.
+     *
+     * @param id id of the configuration; 0 if it is new
+     */
+    RowId write(WriteBatch batch, HistoryRow.RowWithBody change, String tenant, long id) {
+        return hasPlaceFor(change.row())
+                ? batch.insert(NAME, values(change, tenant, id))
+                : RowId.of(CommitStamp.NO_ROW);
+    }
+
+    /** Writes a row with its own number, into a table that was empty: a batch keeps no order. */
+    public void copy(WriteBatch batch, HistoryRow.RowWithBody change, String tenant) {
+        if (hasPlaceFor(change.row())) {
+            batch.append(NAME, values(change, tenant, 0).with("nid", change.row().number()));
+        }
+    }
+
+    private boolean hasPlaceFor(HistoryRow row) {
+        return row.gray().isEmpty() || columns.has(NAME, "gray_name");
+    }
+
+    private Row values(HistoryRow.RowWithBody change, String tenant, long id) {
+        HistoryRow row = change.row();
+        Author author = row.changed().author();
+        Row values =
+                new Row()
+                        .with("id", id)
+                        .with("data_id", row.key().dataId())
+                        .with("group_id", row.key().group())
+                        .with("tenant_id", tenant)
+                        .with("app_name", row.metadata().app().orElse(""))
+                        .with("content", change.body().content().text())
+                        .with("md5", row.md5())
+                        .with("op_type", row.operation().letter())
+                        .with("src_user", author.user())
+                        .with("src_ip", columns.cut(NAME, "src_ip", author.ip()))
+                        .time("gmt_create", row.changed().atMillis(), zone)
+                        .time("gmt_modified", row.changed().atMillis(), zone);
+        if (columns.has(NAME, "encrypted_data_key")) {
+            values.with("encrypted_data_key", change.body().content().encryptedKey());
+        }
+        if (columns.has(NAME, "ext_info")) {
+            values.with("ext_info", ExtInfo.write(change));
+        }
+        if (row.gray().isPresent()) {
+            values.with("publish_type", GRAY).with("gray_name", row.gray().get().name());
+        }
+        return values;
+    }
+
+    /**
+     * Deletes some rows that are older than {@code ageMillis} by the clock of the database. Returns
+     * whether there may be more.
+     */
+    public boolean purge(Session session, long ageMillis) throws SQLException {
+        long now = session.query("SELECT UNIX_TIMESTAMP()", row -> row.millis(1)).getFirst();
+        int count =
+                session.update(
+                        "DELETE FROM "
+                                + NAME
+                                + " WHERE gmt_modified < "
+                                + zone.place()
+                                + " LIMIT "
+                                + DELETED_AT_ONCE,
+                        zone.value(now - ageMillis));
+        return count == DELETED_AT_ONCE;
+    }
+}

@@ -1,0 +1,124 @@
+package dev.pharos.server.storage.tables;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.pharos.core.config.ConfigState.HistoryChange;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.spi.store.ConfigHistoryStore;
+import dev.pharos.server.storage.MysqlSettings;
+import dev.pharos.server.storage.connection.ColumnZone;
+import dev.pharos.server.storage.connection.PoolSettings;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.mysql.SqlFailures;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Contents of former versions, which stay in the database. They are the only data of configurations
+ * that a read takes from there.
+ */
+public final class MysqlHistoryStore implements ConfigHistoryStore {
+    private final MysqlSettings settings;
+    private final UnaryOperator<Fault> named;
+    private final Map<Integer, HikariDataSource> pools = new ConcurrentHashMap<>();
+    private volatile int current;
+    private @Nullable HistoryTable table;
+
+    /** Creates a store whose refusals pass through {@code named}. */
+    public MysqlHistoryStore(MysqlSettings settings, UnaryOperator<Fault> named) {
+        this.named = named;
+        this.settings = settings;
+    }
+
+    /** Does nothing: the transaction of the change has written the rows. */
+    @Override
+    public void save(HistoryChange change) {}
+
+    /** Receives the body of a row. */
+    public interface BodyConsumer {
+        void accept(long number, HistoryRow.Body body);
+    }
+
+    private interface Query<T> {
+        T run(HistoryTable table, Session session) throws SQLException;
+    }
+
+    @Override
+    public Optional<HistoryRow.Body> load(long number) {
+        return read((history, session) -> history.body(session, number));
+    }
+
+    /** Passes on the bodies of all rows from this number on, in their order. Blocks. */
+    public void forEach(long first, BodyConsumer consumer) {
+        read(
+                (history, session) -> {
+                    history.bodies(session, first, consumer);
+                    return first;
+                });
+    }
+
+    private <T> T read(Query<T> query) {
+        try (Connection connection = connect()) {
+            // The pool closes the connection. Bodies have no times.
+            Session session = new Session(connection, ColumnZone.OF_DATABASE, () -> {});
+            return query.run(table(session), session);
+        } catch (SQLException e) {
+            throw new FaultException(
+                    named.apply(
+                            new Fault.Unavailable(
+                                    "the database cannot be read: " + SqlFailures.message(e),
+                                    "former versions are only there; try again later")));
+        }
+    }
+
+    /** Tries all addresses, from the one on that has answered last. */
+    private Connection connect() throws SQLException {
+        int count = settings.databases().size();
+        for (int tried = 1; ; tried++) {
+            int address = current;
+            try {
+                return pool(address).getConnection();
+            } catch (SQLException e) {
+                current = (address + 1) % count;
+                if (tried >= count) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /**
+     * Uses new connections to this address from now on: the old ones may lead to a former master.
+     */
+    public void reconnect(int address) {
+        current = address;
+        pools.values().forEach(pool -> pool.getHikariPoolMXBean().softEvictConnections());
+    }
+
+    private synchronized HikariDataSource pool(int address) {
+        return pools.computeIfAbsent(
+                address,
+                _ ->
+                        new HikariDataSource(
+                                PoolSettings.of(settings, settings.databases().get(address))));
+    }
+
+    private synchronized HistoryTable table(Session session) throws SQLException {
+        if (table == null) {
+            table = new HistoryTable(TableColumns.read(session));
+        }
+        return table;
+    }
+
+    @Override
+    public synchronized void close() {
+        pools.values().forEach(HikariDataSource::close);
+    }
+}

@@ -1,0 +1,160 @@
+package dev.pharos.server.storage.tables;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.NamespaceDefinition;
+import dev.pharos.core.memory.MemorySize;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.TableColumns;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Comparison of the tables, as of the beginning of a transaction, with the state of a node. It
+ * reads no contents, except where the md5 in a row is not ours: rows that were edited by hand often
+ * have none, or an old one.
+ *
+ * <p>Thread: one at a time; blocks.
+ */
+public final class TableComparison {
+
+    /** How thoroughly contents are compared. */
+    public enum Depth {
+        /** By the column md5. */
+        MD5,
+        /** By length too, for which InnoDB reads all contents. */
+        LENGTH,
+        /** By the contents themselves. */
+        CONTENT
+    }
+
+    /** Everything of a configuration that is compared, except its content. */
+    private record Attributes(
+            long id, long modifiedMillis, String type, String app, String desc, Set<String> tags) {
+        static Attributes of(Configuration config) {
+            ConfigMetadata metadata = config.metadata();
+            return new Attributes(
+                    config.id(),
+                    config.modified().atMillis(),
+                    config.content().type(),
+                    metadata.app().orElse(""),
+                    metadata.desc().orElse(""),
+                    Set.copyOf(metadata.tags().orElse(List.of())));
+        }
+    }
+
+    /**
+     * Configuration, gray release or namespace.
+     *
+     * @param subject as that of a command which changes it
+     * @param name of a gray release; empty for the others
+     */
+    public record Item(Object subject, String name) {}
+
+    /**
+     * Result.
+     *
+     * @param missing the items that the node has, and the tables lack
+     * @param hasChanges whether the tables have anything new or different
+     */
+    public record Differences(Set<Item> missing, boolean hasChanges) {}
+
+    private final Session session;
+    private final Map<ConfigKey, FormalTable.Summary> rows = new HashMap<>();
+    private final Map<Item, String> others = new HashMap<>();
+
+    /** Reads the tables. The transaction stays open for {@link #with}. */
+    public TableComparison(Session session, Depth depth) throws SQLException {
+        this.session = session;
+        Tables tables = Tables.open(session, TableColumns.read(session));
+        tables.formal()
+                .summaries(
+                        session,
+                        depth == Depth.CONTENT,
+                        depth == Depth.LENGTH,
+                        row ->
+                                rows.merge(
+                                        row.stored().config().key(),
+                                        row,
+                                        (one, other) ->
+                                                FormalTable.PREFERENCE.compare(
+                                                                        one.stored(),
+                                                                        other.stored())
+                                                                >= 0
+                                                        ? one
+                                                        : other));
+        tables.grays(session).forEach(one -> put(others, one.key(), one.release()));
+        tables.namespaces(session).forEach(one -> put(others, one));
+    }
+
+    /**
+     * Compares.
+     *
+     * @param ignored subjects that nodes have changed since the transaction began
+     */
+    public Differences with(ConfigState.Snapshot state, Set<Object> ignored) throws SQLException {
+        Set<Item> missing = new HashSet<>();
+        boolean hasChanges = false;
+        Set<ConfigKey> unknown = new HashSet<>(rows.keySet());
+        Map<Item, String> ours = new HashMap<>();
+        state.namespaces().forEach(one -> put(ours, one));
+        for (ConfigView view : state.views()) {
+            view.grays().forEach(gray -> put(ours, view.key(), gray));
+            if (view.formal().isPresent() && !ignored.contains(view.key())) {
+                unknown.remove(view.key());
+                FormalTable.Summary row = rows.get(view.key());
+                if (row == null) {
+                    missing.add(new Item(view.key(), ""));
+                } else {
+                    hasChanges = hasChanges || differs(row, view.formal().get());
+                }
+            }
+        }
+        ours.keySet().stream()
+                .filter(item -> !others.containsKey(item) && !ignored.contains(item.subject()))
+                .forEach(missing::add);
+        return new Differences(
+                missing,
+                hasChanges
+                        || !ignored.containsAll(unknown)
+                        || others.entrySet().stream()
+                                .anyMatch(
+                                        one ->
+                                                !ignored.contains(one.getKey().subject())
+                                                        && !one.getValue()
+                                                                .equals(ours.get(one.getKey()))));
+    }
+
+    private boolean differs(FormalTable.Summary row, Configuration ours) throws SQLException {
+        if (!Attributes.of(row.stored().config()).equals(Attributes.of(ours))) {
+            return true;
+        }
+        ConfigContent content = ours.content();
+        if (row.md5().equals(content.md5())
+                && (row.length() < 0 || row.length() == MemorySize.utf8(content.text()))) {
+            return false;
+        }
+        return !session.query(
+                        "SELECT content FROM config_info WHERE id = ?",
+                        found -> found.text(1),
+                        ours.id())
+                .equals(List.of(content.text()));
+    }
+
+    private static void put(Map<Item, String> items, ConfigKey key, GrayRelease gray) {
+        items.put(new Item(key, gray.rule().name()), gray.rule() + gray.content().md5());
+    }
+
+    private static void put(Map<Item, String> items, NamespaceDefinition one) {
+        items.put(new Item(one.namespace(), ""), one.name() + "\n" + one.desc());
+    }
+}

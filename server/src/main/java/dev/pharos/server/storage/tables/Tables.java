@@ -1,0 +1,408 @@
+package dev.pharos.server.storage.tables;
+
+import dev.pharos.core.config.Capacity;
+import dev.pharos.core.config.CommitStamp;
+import dev.pharos.core.config.ConfigCommand;
+import dev.pharos.core.config.ConfigCommand.CancelPublication;
+import dev.pharos.core.config.ConfigCommand.ChangeSet;
+import dev.pharos.core.config.ConfigCommand.CreateNamespace;
+import dev.pharos.core.config.ConfigCommand.LimitCapacity;
+import dev.pharos.core.config.ConfigCommand.Publish;
+import dev.pharos.core.config.ConfigCommand.PurgeHistory;
+import dev.pharos.core.config.ConfigCommand.RemoveGray;
+import dev.pharos.core.config.ConfigCommand.RemoveNamespace;
+import dev.pharos.core.config.ConfigCommand.Step;
+import dev.pharos.core.config.ConfigCommand.TrimHistory;
+import dev.pharos.core.config.ConfigCommand.UpdateNamespace;
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigOutcome;
+import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.config.ConfigState.Snapshot;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.config.NamespaceDefinition;
+import dev.pharos.core.config.PublicationReceipt;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.storage.changelog.ChangeLog;
+import dev.pharos.server.storage.changelog.ReceiptRow;
+import dev.pharos.server.storage.connection.RowId;
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.connection.WriteBatch;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * The tables of Nacos as a state of configurations.
+ *
+ * <p>A command is applied to a {@link ConfigState} that holds only the rows which it concerns, and
+ * the difference is written back. So the rules are those of the other logs.
+ */
+public final class Tables {
+    private final PublicTenant tenants;
+    private final FormalTable formal;
+    private final GrayTables gray;
+    private final HistoryTable history;
+    private final NamespaceTable namespaces = new NamespaceTable();
+    private final CapacityTables capacities;
+    private final List<ContentTable> contents;
+
+    /**
+     * Result of a command, whose statements are in a batch.
+     *
+     * @param id id of the configuration or gray release
+     * @param row id of the history row
+     */
+    public record Written(
+            ConfigOutcome outcome, long revision, RowId id, RowId row, long atMillis) {
+        static Written refused(ConfigOutcome outcome) {
+            return new Written(outcome, 0, RowId.of(0), RowId.of(0), 0);
+        }
+
+        public boolean isRefused() {
+            return outcome instanceof ConfigOutcome.Refused;
+        }
+
+        /** Returns the numbers of the change. Order: after the commit. */
+        public CommitStamp stamp() {
+            return new CommitStamp(revision, id.value(), row.value(), atMillis);
+        }
+    }
+
+    private Tables(TableColumns columns, PublicTenant tenants) {
+        this.tenants = tenants;
+        this.formal = new FormalTable(columns, tenants);
+        this.gray = new GrayTables(columns, tenants);
+        this.history = new HistoryTable(columns);
+        this.contents = ContentTable.ofCurrent(columns);
+        this.capacities = new CapacityTables(columns.urlZone());
+    }
+
+    /** Finds out which tables and columns there are. */
+    public static Tables open(Session session, TableColumns columns) throws SQLException {
+        boolean hasNamedPublic = false;
+        for (String table : List.of(FormalTable.NAME, GrayTables.GRAY)) {
+            String query = "SELECT id FROM " + table + " WHERE tenant_id = 'public' LIMIT 1";
+            hasNamedPublic =
+                    hasNamedPublic
+                            || (columns.has(table)
+                                    && !session.query(query, row -> row.number(1)).isEmpty());
+        }
+        return new Tables(columns, new PublicTenant(hasNamedPublic));
+    }
+
+    FormalTable formal() {
+        return formal;
+    }
+
+    public static boolean isEmpty(Session session, String table) throws SQLException {
+        return session.query("SELECT 1 FROM " + table + " LIMIT 1", row -> row.number(1)).isEmpty();
+    }
+
+    HistoryTable history() {
+        return history;
+    }
+
+    /**
+     * Reads everything, as of the beginning of the transaction.
+     *
+     * @param pool returns the equal configuration that is kept
+     */
+    public Snapshot load(Session session, long revision, UnaryOperator<Configuration> pool)
+            throws SQLException {
+        Map<ConfigKey, FormalTable.Stored> chosen = new HashMap<>();
+        formal.all(
+                session,
+                row ->
+                        chosen.merge(
+                                row.config().key(),
+                                new FormalTable.Stored(row.tenant(), pool.apply(row.config())),
+                                (one, other) ->
+                                        FormalTable.PREFERENCE.compare(one, other) >= 0
+                                                ? one
+                                                : other));
+        Map<ConfigKey, List<GrayRelease>> grays = new HashMap<>();
+        for (GrayTables.Stored one : gray.all(session)) {
+            grays.computeIfAbsent(one.key(), _ -> new ArrayList<>()).add(one.release());
+        }
+        List<ConfigView> views = new ArrayList<>();
+        chosen.forEach(
+                (key, row) -> {
+                    List<GrayRelease> own = grays.remove(key);
+                    String type = row.config().content().type();
+                    views.add(
+                            new ConfigView(
+                                    key,
+                                    Optional.of(row.config()),
+                                    own == null ? List.of() : typed(own, type),
+                                    revision));
+                });
+        grays.forEach(
+                (key, own) -> views.add(new ConfigView(key, Optional.empty(), own, revision)));
+        List<HistoryRow> rows = history.newest(session);
+        long lastRow = rows.isEmpty() ? 0 : rows.getFirst().number();
+        return new Snapshot(
+                new Snapshot.Counters(revision, 0, lastRow),
+                views,
+                rows,
+                namespaces.all(session),
+                capacities.all(session));
+    }
+
+    List<GrayTables.Stored> grays(Session session) throws SQLException {
+        return gray.all(session);
+    }
+
+    List<NamespaceDefinition> namespaces(Session session) throws SQLException {
+        return namespaces.all(session);
+    }
+
+    /** Returns gray releases with the type of the formal one, as their tables have none. */
+    private static List<GrayRelease> typed(List<GrayRelease> releases, String type) {
+        return releases.stream()
+                .map(
+                        one ->
+                                new GrayRelease(
+                                        one.rule(),
+                                        one.id(),
+                                        ConfigContent.of(
+                                                one.content().text(),
+                                                type,
+                                                one.content().encryptedKey()),
+                                        one.app(),
+                                        one.created(),
+                                        one.modified()))
+                .toList();
+    }
+
+    /**
+     * Transaction that writes several commands, each for another object.
+     *
+     * @param head end of the change log, which is locked
+     * @param rows rows of the configurations, which are locked
+     */
+    public record Transaction(
+            Session session,
+            WriteBatch batch,
+            ChangeLog.Head head,
+            Map<ConfigKey, List<FormalTable.Stored>> rows) {
+
+        Optional<Configuration> formal(ConfigKey key) {
+            return rows.getOrDefault(key, List.of()).stream()
+                    .findFirst()
+                    .map(FormalTable.Stored::config);
+        }
+    }
+
+    /** Begins a transaction: locks the change log and the rows of these configurations. */
+    public Transaction begin(Session session, ChangeLog changes, Set<ConfigKey> keys)
+            throws SQLException {
+        Map<ConfigKey, List<FormalTable.Stored>> rows = new HashMap<>();
+        ChangeLog.Head head =
+                changes.lock(session, keys.isEmpty() ? List.of() : formal.lock(keys, rows));
+        return new Transaction(session, new WriteBatch(), head, rows);
+    }
+
+    /**
+     * Applies a command to the rows that it concerns.
+     *
+     * @param revision revision of the change if it is not refused
+     */
+    public Written write(Transaction to, ConfigCommand command, long revision) throws SQLException {
+        return switch (command) {
+            case Step step -> change(to, step.key(), step, revision);
+            case ChangeSet _ -> throw new IllegalArgumentException("its steps are written singly");
+            case CancelPublication cancel -> cancel(to, cancel, revision);
+            case ConfigCommand.ReplaceContents replace -> {
+                for (ContentTable table : contents) {
+                    table.replace(to.session(), to.batch(), replace.replacements());
+                }
+                yield done(revision, RowId.of(0), RowId.of(0), command);
+            }
+            case CreateNamespace create -> change(to, create.namespace(), create, revision);
+            case UpdateNamespace update -> change(to, update.namespace(), update, revision);
+            case RemoveNamespace remove -> change(to, remove.namespace(), remove, revision);
+            case LimitCapacity limit -> limit(to, limit, revision);
+            case PurgeHistory _, TrimHistory _ -> // only in memory
+                    done(revision, RowId.of(0), RowId.of(0), command);
+        };
+    }
+
+    /**
+     * Checks the conditions of a change set against the rows, and writes its receipt if they hold.
+     * Returns the refusal otherwise.
+     */
+    public Optional<Fault> admit(Transaction to, ChangeSet set) throws SQLException {
+        List<ConfigView> views =
+                set.keys().stream()
+                        .map(key -> new ConfigView(key, to.formal(key), List.of(), 0))
+                        .toList();
+        boolean isOfRequest = set.publication() != 0;
+        PublicationReceipt last =
+                isOfRequest ? ReceiptRow.read(to.session()) : PublicationReceipt.NONE;
+        Optional<Fault> refusal = state(views, last).refusal(set);
+        if (refusal.isEmpty() && isOfRequest) {
+            ReceiptRow.write(to.batch(), new PublicationReceipt(set.publication(), true));
+        }
+        return refusal;
+    }
+
+    private static Written cancel(Transaction to, CancelPublication cancel, long revision)
+            throws SQLException {
+        ConfigState state = state(List.of(), ReceiptRow.read(to.session()));
+        ConfigOutcome outcome = state.apply(cancel);
+        if (outcome instanceof ConfigOutcome.Refused) {
+            return Written.refused(outcome);
+        }
+        ReceiptRow.write(to.batch(), state.receipt());
+        return done(revision, RowId.of(0), RowId.of(0), cancel);
+    }
+
+    private static ConfigState state(List<ConfigView> views, PublicationReceipt receipt) {
+        ConfigState state = new ConfigState();
+        state.restore(
+                new Snapshot(
+                        new Snapshot.Counters(0, 0, 0),
+                        views,
+                        List.of(),
+                        List.of(),
+                        Collections.emptySortedMap(),
+                        receipt));
+        return state;
+    }
+
+    /** Adds a configuration to empty tables, with its own id and times and without history. */
+    public void insert(Transaction to, ConfigView view) throws SQLException {
+        view.formal().ifPresent(config -> formal.insert(to.batch(), config));
+        for (GrayRelease release : view.grays()) {
+            gray.write(to.session(), to.batch(), view.key(), release);
+        }
+    }
+
+    private static Written done(long revision, RowId id, RowId row, ConfigCommand command) {
+        return new Written(new ConfigOutcome.Done(revision), revision, id, row, command.atMillis());
+    }
+
+    private static ConfigState state(
+            long revision,
+            Collection<ConfigView> views,
+            Collection<NamespaceDefinition> namespaces,
+            SortedMap<Capacity.Subject, Capacity> capacities) {
+        ConfigState state = new ConfigState();
+        state.restore(
+                new Snapshot(
+                        new Snapshot.Counters(revision - 1, 0, 0),
+                        List.copyOf(views),
+                        List.of(),
+                        List.copyOf(namespaces),
+                        capacities));
+        return state;
+    }
+
+    private Written change(Transaction to, ConfigKey key, ConfigCommand command, long revision)
+            throws SQLException {
+        List<FormalTable.Stored> rows = to.rows().getOrDefault(key, List.of());
+        boolean isGray =
+                command instanceof RemoveGray
+                        || (command instanceof Publish publish && publish.gray().isPresent());
+        ConfigView before =
+                new ConfigView(
+                        key,
+                        to.formal(key),
+                        isGray ? gray.lock(to.session(), key) : List.of(),
+                        revision - 1);
+        ConfigState state =
+                state(revision, List.of(before), List.of(), Collections.emptySortedMap());
+        ConfigOutcome outcome = state.apply(command);
+        if (outcome instanceof ConfigOutcome.Refused) {
+            return Written.refused(outcome);
+        }
+        Optional<ConfigView> after = state.view(key);
+        RowId id =
+                isGray
+                        ? writeGray(to, before, after)
+                        : writeFormal(to.batch(), rows, after.flatMap(ConfigView::formal));
+        RowId row = RowId.of(CommitStamp.NO_ROW);
+        for (HistoryRow.RowWithBody change : state.drainHistoryChange().added()) {
+            long former = before.formal().map(Configuration::id).orElse(0L);
+            String tenant = tenants.written(key.namespace()).getFirst();
+            row = history.write(to.batch(), change, tenant, former);
+        }
+        return done(revision, id, row, command);
+    }
+
+    private RowId writeFormal(
+            WriteBatch batch, List<FormalTable.Stored> rows, Optional<Configuration> now) {
+        if (now.isPresent()) {
+            return formal.write(batch, now.get(), rows);
+        }
+        formal.remove(batch, rows);
+        return RowId.of(0);
+    }
+
+    private RowId writeGray(Transaction to, ConfigView before, Optional<ConfigView> after)
+            throws SQLException {
+        List<GrayRelease> now = after.map(ConfigView::grays).orElse(List.of());
+        for (GrayRelease old : before.grays()) {
+            if (now.stream().noneMatch(one -> one.rule().name().equals(old.rule().name()))) {
+                gray.remove(to.session(), to.batch(), before.key(), old.rule());
+            }
+        }
+        for (GrayRelease one : now) {
+            if (!before.grays().contains(one)) {
+                return gray.write(to.session(), to.batch(), before.key(), one);
+            }
+        }
+        return RowId.of(0);
+    }
+
+    private Written change(
+            Transaction to, Namespace namespace, ConfigCommand command, long revision)
+            throws SQLException {
+        List<NamespaceDefinition> before = namespaces.lock(to.session(), namespace);
+        ConfigState state = state(revision, List.of(), before, Collections.emptySortedMap());
+        ConfigOutcome outcome = state.apply(command);
+        if (outcome instanceof ConfigOutcome.Refused) {
+            return Written.refused(outcome);
+        }
+        List<NamespaceDefinition> after = state.namespaces();
+        if (after.isEmpty()) {
+            namespaces.remove(to.batch(), namespace);
+        } else if (before.isEmpty()) {
+            namespaces.insert(to.batch(), after.getFirst());
+        } else {
+            namespaces.update(to.batch(), after.getFirst());
+        }
+        return done(revision, RowId.of(0), RowId.of(0), command);
+    }
+
+    private Written limit(Transaction to, LimitCapacity command, long revision)
+            throws SQLException {
+        SortedMap<Capacity.Subject, Capacity> before =
+                capacities.lock(to.session(), command.subject());
+        ConfigState state = state(revision, List.of(), List.of(), before);
+        state.apply(command);
+        for (Map.Entry<Capacity.Subject, Capacity> entry : state.capacities().entrySet()) {
+            capacities.write(
+                    to.batch(),
+                    entry.getKey(),
+                    entry.getValue(),
+                    before.isEmpty(),
+                    command.atMillis());
+        }
+        return done(revision, RowId.of(0), RowId.of(0), command);
+    }
+}

@@ -1,0 +1,68 @@
+package dev.pharos.server.bootstrap.node;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.api.http.AccessListener;
+import dev.pharos.server.bootstrap.services.InMemoryCommandLog;
+import dev.pharos.server.bootstrap.storage.DurableLog;
+import dev.pharos.server.bootstrap.storage.DurableStorage;
+import dev.pharos.server.cli.admin.InMemoryHistoryStore;
+import dev.pharos.server.diagnosis.FindingRegistry;
+import dev.pharos.server.metrics.LogMeter;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.cluster.RaftControl;
+import dev.pharos.server.spi.log.CommandLog;
+import dev.pharos.server.spi.store.ConfigHistoryStore;
+import dev.pharos.server.state.StateMachines;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Storage that loses everything when the node stops, so that tests start nodes quickly. */
+public record InMemoryStorage(ConfigHistoryStore historyStore) implements DurableStorage {
+    /** Returns the parts of a standalone node with this storage. */
+    public static NodeComponents components() {
+        return new NodeComponents(
+                () -> new InMemoryStorage(new InMemoryHistoryStore()),
+                Optional.empty(),
+                Optional.empty(),
+                AccessListener.NONE,
+                new FindingRegistry(),
+                Optional.empty());
+    }
+
+    @Override
+    public DurableLog start(NodeRuntime runtime, StateMachines state, LogMeter meter) {
+        return withoutBackups(new InMemoryCommandLog(runtime, state));
+    }
+
+    public static DurableLog withoutBackups(CommandLog commands) {
+        return new DurableLog(
+                commands,
+                InMemoryStorage::refused,
+                new NoRaft(),
+                Optional.empty(),
+                Optional::empty,
+                Optional::empty,
+                List.of());
+    }
+
+    private static <T> CompletionStage<T> refused() {
+        return CompletableFuture.failedStage(
+                new FaultException(new Fault.Unavailable("this node has no durable storage", "")));
+    }
+
+    private record NoRaft() implements RaftControl {
+        @Override
+        public CompletionStage<Void> takeSnapshot() {
+            return refused();
+        }
+
+        @Override
+        public CompletionStage<Void> transferLeadership(NodeId to) {
+            return refused();
+        }
+    }
+}

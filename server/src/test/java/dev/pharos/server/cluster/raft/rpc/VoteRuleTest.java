@@ -1,0 +1,249 @@
+package dev.pharos.server.cluster.raft.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.alipay.sofa.jraft.Iterator;
+import com.alipay.sofa.jraft.NodeManager;
+import com.alipay.sofa.jraft.core.StateMachineAdapter;
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.rpc.RaftServerService;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
+import com.google.protobuf.Message;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
+import dev.pharos.server.cluster.raft.InMemoryLogStorage;
+import dev.pharos.server.cluster.raft.InProcessLinks;
+import dev.pharos.server.cluster.raft.ReplyAssertions;
+import dev.pharos.server.cluster.raft.member.RaftMember;
+import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
+import dev.pharos.server.cluster.raft.storage.Disk;
+import dev.pharos.server.cluster.raft.storage.DiskSpaceListener;
+import dev.pharos.server.cluster.raft.storage.FileDisk;
+import dev.pharos.server.cluster.raft.storage.LogException;
+import dev.pharos.server.cluster.raft.storage.SimDisk;
+import dev.pharos.server.cluster.raft.storage.VoteStorage;
+import dev.pharos.server.metrics.Histogram;
+import dev.pharos.server.metrics.WriteTimer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * No member votes twice in one term, also when it is killed right after its request for votes has
+ * left.
+ */
+final class VoteRuleTest {
+    private static final List<String> MEMBERS = List.of("vote-a", "vote-b", "vote-c");
+
+    @TempDir Path folder;
+
+    @Test
+    void doesNotVoteAgainWhenKilledAfterAskingForVotes() throws Exception {
+        Snapped disk = new Snapped(folder.resolve("before"), folder.resolve("after"));
+        try (RaftMember asking = start(disk.before, disk)) {
+            assertThat(asking).isNotNull();
+            await().until(() -> !disk.asked.isEmpty());
+        }
+        RequestVoteRequest request = disk.asked.getFirst();
+        VoteStorage found = VoteStorage.open(files(disk.after), owner(DiskSpaceListener.NONE));
+        assertThat(found.getTerm()).isEqualTo(request.getTerm());
+        assertThat(found.getVotedFor()).isEqualTo(RaftMember.peer("vote-a"));
+
+        try (RaftMember again = start(disk.after, RaftTransport.NONE)) {
+            assertThat(again).isNotNull();
+            RequestVoteRequest voteRequest = voteRequest(request.getTerm());
+            assertThat(ask(voteRequest).getGranted()).as("a second vote in the term").isFalse();
+            assertThat(ask(voteRequest(request.getTerm() + 1)).getGranted())
+                    .as("the next")
+                    .isTrue();
+        }
+    }
+
+    /** As the leader it would apply entries at the same time as the replay. */
+    @Test
+    void asksForNoVotesWhileItReplaysItsLog() throws Exception {
+        Snapped disk = new Snapped(folder.resolve("before"), folder.resolve("after"));
+        Runnable replay =
+                () ->
+                        await().during(Duration.ofSeconds(1))
+                                .atMost(Duration.ofSeconds(30))
+                                .until(disk.asked::isEmpty);
+        try (RaftMember _ = start(disk.before, files(disk.before), disk, replay)) {
+            await().until(() -> !disk.asked.isEmpty());
+        }
+    }
+
+    @Test
+    void refusesALogWithoutVotes() throws Exception {
+        Files.createDirectories(folder.resolve("log"));
+        Files.writeString(folder.resolve("log/segment"), "x");
+        assertThatThrownBy(() -> start(folder, RaftTransport.NONE))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(folder.resolve("votes") + " is missing beside a log");
+    }
+
+    @Test
+    void refusesVotesWithoutALog() throws Exception {
+        Snapped disk = new Snapped(folder.resolve("before"), folder.resolve("after"));
+        try (RaftMember asking = start(disk.before, disk)) {
+            assertThat(asking).isNotNull();
+            await().until(() -> !disk.asked.isEmpty());
+        }
+        Path log = disk.after.resolve("log");
+        Files.delete(log.resolve("elsewhere"));
+        assertThatThrownBy(() -> start(disk.after, RaftTransport.NONE))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(log + " is missing or empty, but this node has voted in term")
+                .hasMessageContaining("Remedy: ");
+    }
+
+    /** The library ignores that the new term could not be written, and would announce it. */
+    @Test
+    void announcesNoVoteThatIsNotOnTheDisk() throws Exception {
+        SimDisk small = new SimDisk(1);
+        VoteStorage.create(small);
+        NodeId voteRequest = new NodeId("vote-b");
+        try (SystemRuntime runtime = new SystemRuntime((_, _) -> {});
+                InProcessLinks hub = new InProcessLinks()) {
+            PeerRaftTransport transport =
+                    new PeerRaftTransport(runtime, hub.link(new NodeId(MEMBERS.getFirst())));
+            try (RaftMember voter = start(folder, small, transport)) {
+                small.limit(small.usedBytes());
+                byte[] request = RaftMessageCodec.encode(voteRequest(voter.term() + 5));
+                for (int i = 0; i < 3; i++) {
+                    assertThatThrownBy(
+                                    () ->
+                                            ReplyAssertions.answer(
+                                                    transport.answer(voteRequest, request)))
+                            .hasCauseInstanceOf(LogException.Full.class);
+                }
+                small.limit(Long.MAX_VALUE);
+                var reply =
+                        RaftMessageCodec.decode(
+                                ReplyAssertions.answer(transport.answer(voteRequest, request)));
+                assertThat(((RequestVoteResponse) reply).getGranted()).isTrue();
+            }
+        }
+        VoteStorage found = VoteStorage.open(small, owner(DiskSpaceListener.NONE));
+        assertThat(found.getVotedFor()).isEqualTo(RaftMember.peer("vote-b"));
+    }
+
+    /**
+     * Transport that grants pre-votes, and copies the votes on the disk at the moment at which a
+     * request for votes leaves.
+     */
+    private record Snapped(Path before, Path after, List<RequestVoteRequest> asked)
+            implements RaftTransport {
+        Snapped(Path before, Path after) {
+            this(before, after, new CopyOnWriteArrayList<>());
+        }
+
+        @Override
+        public boolean reaches(String peer) {
+            return true;
+        }
+
+        @Override
+        public CompletionStage<Message> send(String peer, Message request, Duration patience)
+                throws IOException {
+            if (request instanceof PingRequest) {
+                return CompletableFuture.completedStage(
+                        ErrorResponse.newBuilder().setErrorCode(0).build());
+            }
+            if (request instanceof RequestVoteRequest vote && vote.getPreVote()) {
+                return CompletableFuture.completedStage(
+                        RequestVoteResponse.newBuilder()
+                                .setTerm(vote.getTerm() - 1)
+                                .setGranted(true)
+                                .build());
+            }
+            if (request instanceof RequestVoteRequest vote && asked.isEmpty()) {
+                Files.createDirectories(after.resolve("log"));
+                Files.createFile(after.resolve("log/elsewhere"));
+                Files.copy(before.resolve("votes"), after.resolve("votes"));
+                asked.add(vote);
+            }
+            throw new IOException("killed");
+        }
+    }
+
+    private static RaftMember start(Path folder, RaftTransport transport) throws IOException {
+        return start(folder, files(folder), transport);
+    }
+
+    private static FileDisk files(Path folder) throws IOException {
+        return FileDisk.at(folder, Histogram.ofTimes());
+    }
+
+    private static VoteStorage.Listener owner(DiskSpaceListener diskSpace) {
+        return new VoteStorage.Listener(
+                diskSpace,
+                failure -> {
+                    throw new UncheckedIOException(failure);
+                },
+                new WriteTimer());
+    }
+
+    private static RaftMember start(Path folder, Disk votes, RaftTransport transport)
+            throws IOException {
+        return start(folder, votes, transport, () -> {});
+    }
+
+    private static RaftMember start(
+            Path folder, Disk votes, RaftTransport transport, Runnable replay) throws IOException {
+        StateMachineAdapter machine =
+                new StateMachineAdapter() {
+                    @Override
+                    public void onApply(Iterator entries) {
+                        throw new IllegalStateException("nothing is proposed");
+                    }
+                };
+        RaftMemberSettings settings =
+                new RaftMemberSettings(
+                        MEMBERS.getFirst(),
+                        MEMBERS,
+                        folder,
+                        Duration.ofMillis(100),
+                        Duration.ofMillis(50));
+        return RaftMember.start(
+                settings,
+                new RaftMember.Dependencies(
+                        machine,
+                        replay,
+                        new InMemoryLogStorage(),
+                        votes,
+                        transport,
+                        owner(DiskSpaceListener.NONE)));
+    }
+
+    private static RequestVoteRequest voteRequest(long term) {
+        return RequestVoteRequest.newBuilder()
+                .setGroupId("pharos")
+                .setServerId(RaftMember.peer("vote-b").toString())
+                .setPeerId(RaftMember.peer("vote-a").toString())
+                .setTerm(term)
+                .setLastLogTerm(0)
+                .setLastLogIndex(0)
+                .setPreVote(false)
+                .build();
+    }
+
+    private static RequestVoteResponse ask(RequestVoteRequest request) {
+        PeerId voter = RaftMember.peer("vote-a");
+        RaftServerService node = (RaftServerService) NodeManager.getInstance().get("pharos", voter);
+        return (RequestVoteResponse) node.handleRequestVoteRequest(request);
+    }
+}

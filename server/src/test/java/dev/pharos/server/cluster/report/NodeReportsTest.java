@@ -1,0 +1,147 @@
+package dev.pharos.server.cluster.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
+import dev.pharos.server.cluster.transport.Handshake;
+import dev.pharos.server.cluster.transport.PeerConnections;
+import dev.pharos.server.cluster.transport.PeerSettings;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.cluster.SeedNodes;
+import dev.pharos.server.spi.log.StateMemoryLimits;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Limits on number and age of the reports that a node keeps. */
+final class NodeReportsTest {
+    private static final int KEPT_MAX = 256;
+    private static final NodeId NEWCOMER = new NodeId("newcomer");
+
+    private final SystemRuntime runtime = new SystemRuntime((_, _) -> {});
+    private PeerConnections connections;
+
+    @BeforeEach
+    void open() throws IOException {
+        Handshake self =
+                new Handshake(
+                        new NodeId("a"),
+                        1,
+                        Optional.empty(),
+                        new NodeAddress("127.0.0.1", 1),
+                        2,
+                        3);
+        connections =
+                PeerConnections.open(
+                        runtime,
+                        new PeerSettings(
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                                "test",
+                                Optional.empty(),
+                                Duration.ofSeconds(1),
+                                Duration.ofSeconds(5)),
+                        self);
+    }
+
+    @AfterEach
+    void close() {
+        connections.close();
+        runtime.close();
+    }
+
+    @Test
+    void expiresReports() {
+        NodeReports reports = reports(Duration.ofSeconds(1));
+        receive(reports, NEWCOMER);
+
+        await().until(() -> reports.of(NEWCOMER).isEmpty());
+        await().until(() -> isKept(reports));
+    }
+
+    @Test
+    void limitsTheNumberOfReports() {
+        NodeReports reports = reports(Duration.ofHours(1));
+        fill(reports);
+
+        receive(reports, NEWCOMER);
+
+        assertThat(reports.of(NEWCOMER)).isEmpty();
+        assertThat(reports.of(new NodeId("n7"))).isPresent();
+    }
+
+    /** Containers get a new id each time, and would otherwise fill the collection for good. */
+    @Test
+    void replacesExpiredReports() {
+        Duration fresh = Duration.ofSeconds(1);
+        NodeReports reports = reports(fresh);
+        fill(reports);
+        await().until(() -> reports.of(new NodeId("n" + (KEPT_MAX - 1))).isEmpty());
+
+        await().until(() -> isKept(reports));
+    }
+
+    /**
+     * An earlier version sends no memory limits, and ignores what follows the fields that it knows.
+     */
+    @Test
+    void readsReportsOfEarlierVersions() {
+        StateMemoryLimits memory = new StateMemoryLimits(1, 2, 3);
+        byte[] now = report(Optional.of(memory)).encode();
+        byte[] withoutDetails = Arrays.copyOf(now, now.length - 1);
+        byte[] withoutTime = Arrays.copyOf(withoutDetails, withoutDetails.length - 1);
+        int troubleBytes = 2 * Integer.BYTES + "NONE".length();
+        byte[] withoutTrouble = Arrays.copyOf(withoutTime, withoutTime.length - troubleBytes);
+        byte[] withoutLevel = Arrays.copyOf(withoutTrouble, withoutTrouble.length - Integer.BYTES);
+        byte[] first = Arrays.copyOf(withoutLevel, withoutLevel.length - 3 * Long.BYTES - 1);
+
+        assertThat(NodeReport.decode(now)).isEqualTo(report(Optional.of(memory)));
+        assertThat(NodeReport.decode(withoutDetails)).isEqualTo(report(Optional.of(memory)));
+        assertThat(NodeReport.decode(withoutTime).sentAtMillis()).isEmpty();
+        assertThat(NodeReport.decode(withoutTrouble)).isEqualTo(report(Optional.of(memory)));
+        assertThat(NodeReport.decode(withoutLevel).memory()).contains(memory);
+        assertThat(NodeReport.decode(withoutLevel).level()).isEqualTo(1);
+        assertThat(NodeReport.decode(first).memory()).isEmpty();
+        assertThat(NodeReport.decode(first).level()).isEqualTo(1);
+    }
+
+    private NodeReports reports(Duration fresh) {
+        return new NodeReports(runtime, connections, 0, fresh, () -> {});
+    }
+
+    private static void fill(NodeReports reports) {
+        for (int i = 0; i < KEPT_MAX; i++) {
+            receive(reports, new NodeId("n" + i));
+        }
+    }
+
+    /** Returns whether a report is there after its arrival; it expires after a second. */
+    private static boolean isKept(NodeReports reports) {
+        receive(reports, NEWCOMER);
+        return reports.of(NEWCOMER).isPresent();
+    }
+
+    private static void receive(NodeReports reports, NodeId from) {
+        var _ = reports.answer(from, report(Optional.empty()).encode());
+    }
+
+    private static NodeReport report(Optional<StateMemoryLimits> memory) {
+        return new NodeReport(
+                Optional.empty(),
+                SeedNodes.of(new NodeAddress("127.0.0.1", 1)),
+                "a test",
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                memory);
+    }
+}

@@ -1,0 +1,190 @@
+package dev.pharos.server.cluster.seed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.server.bootstrap.process.SystemRuntime;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class SeedListWatcherTest {
+    @TempDir Path folder;
+
+    private final SystemRuntime runtime = new SystemRuntime((_, _) -> {});
+
+    @AfterEach
+    void close() {
+        runtime.close();
+    }
+
+    @Test
+    void theOnlyNodeKeepsItsOwnName() throws IOException {
+        assertThat(readAtNodeA("a:8848", 1)).isEqualTo("a:8848");
+        assertThat(readAtNodeA("all:8848", 1)).isEqualTo("10.0.0.1:8848");
+        assertThat(readAtNodeA("a:8848", 0))
+                .as("may be the name of several")
+                .isEqualTo("10.0.0.1:8848");
+    }
+
+    private static String readAtNodeA(String list, int size) throws IOException {
+        var settings =
+                new SeedListWatcher.Settings(
+                        new SeedListWatcher.Location.InKey("list", list),
+                        8848,
+                        size,
+                        Optional.of("a"));
+        return new SeedListReader(settings, _ -> List.of("10.0.0.1")).read().seeds().toString();
+    }
+
+    @Test
+    void readsTheFileAgainAndKeepsTheLastValidList() throws IOException {
+        Path file = folder.resolve("cluster.conf");
+        Files.writeString(file, "10.0.0.1\n10.0.0.2");
+        SeedListWatcher seedWatcher = open(new SeedListWatcher.Location.InFile(file), 0, List.of());
+        AtomicInteger changes = new AtomicInteger();
+        seedWatcher.start(changes::incrementAndGet);
+        assertThat(seedWatcher.current().seeds()).hasToString("10.0.0.1:8848,10.0.0.2:8848");
+
+        Files.writeString(file, "10.0.0.1\n10.0.0.x:y");
+        await().untilAsserted(() -> assertThat(seedWatcher.current().problem()).isPresent());
+        assertThat(seedWatcher.current().problem().orElseThrow())
+                .contains(file + " line 2: 10.0.0.x:y");
+        assertThat(seedWatcher.current().seeds().seeds()).hasSize(2);
+
+        Files.writeString(file, "10.0.0.1\n10.0.0.3");
+        await().untilAsserted(
+                        () ->
+                                assertThat(seedWatcher.current().seeds())
+                                        .hasToString("10.0.0.1:8848,10.0.0.3:8848"));
+        assertThat(seedWatcher.current().problem()).isEmpty();
+        await().untilAsserted(() -> assertThat(changes).hasValue(2));
+        assertThat(Files.readString(file)).isEqualTo("10.0.0.1\n10.0.0.3");
+    }
+
+    @Test
+    void readsCommonEncodingsAndFullWidthCharacters() throws IOException {
+        String list = "# 北京机房\n10.0.0.11：8848，10.0.0.12:8848\u3000\r\n10.0.0.13\n";
+        Path file = folder.resolve("cluster.conf");
+        for (String encoding : List.of("UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "GB18030")) {
+            Files.write(file, list.getBytes(Charset.forName(encoding)));
+            assertThat(
+                            open(new SeedListWatcher.Location.InFile(file), 0, List.of())
+                                    .current()
+                                    .seeds())
+                    .as(encoding)
+                    .hasToString("10.0.0.11:8848,10.0.0.12:8848,10.0.0.13:8848");
+        }
+        Files.writeString(file, "10.0.0.11\n10.0.0.12\0\0\0");
+        assertThatThrownBy(() -> open(new SeedListWatcher.Location.InFile(file), 0, List.of()))
+                .hasMessageStartingWith(file + " line 2: NUL characters in the line");
+    }
+
+    @Test
+    void explainsAMissingFile() {
+        Path file = folder.resolve("cluster.conf");
+
+        assertThatThrownBy(() -> open(new SeedListWatcher.Location.InFile(file), 0, List.of()))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(file + " is missing")
+                .hasMessageContaining("-m standalone");
+    }
+
+    @Test
+    void resolvesASingleNameToAllNodes() throws IOException {
+        SeedListWatcher.Location location =
+                new SeedListWatcher.Location.InKey("nacos.member.list", "nodes.example:8850");
+
+        SeedList few = open(location, 3, List.of("10.0.0.2", "10.0.0.1")).current();
+        assertThat(few.seeds()).hasToString("10.0.0.1:8850,10.0.0.2:8850");
+        assertThat(few.incompleteReason())
+                .contains(
+                        "the name nodes.example resolves to 2 addresses of 3"
+                                + " (key pharos.cluster.size)");
+
+        assertThat(open(location, 2, List.of("10.0.0.2", "10.0.0.1")).current().incompleteReason())
+                .isEmpty();
+        assertThat(
+                        open(location, 0, List.of("10.0.0.2", "10.0.0.1"))
+                                .current()
+                                .incompleteReason()
+                                .orElseThrow())
+                .contains("pharos.cluster.size is not set");
+        SeedList three = open(location, 0, List.of("10.0.0.3", "10.0.0.2", "10.0.0.1")).current();
+        assertThat(three.incompleteReason()).isEmpty();
+        assertThat(three.mayGrow()).isTrue();
+        assertThat(open(location, 1, List.of()).current().incompleteReason().orElseThrow())
+                .contains("0 addresses");
+    }
+
+    @Test
+    void keepsTheListWhileTheNameDoesNotResolve() throws IOException {
+        SeedListWatcher.Location location =
+                new SeedListWatcher.Location.InKey("nacos.member.list", "nodes.example:8850");
+        AtomicReference<List<String>> found = new AtomicReference<>(List.of());
+        SeedListWatcher seedWatcher =
+                SeedListWatcher.open(
+                        runtime, new SeedListWatcher.Settings(location, 8848, 0), _ -> found.get());
+        seedWatcher.start(() -> {});
+        found.set(List.of("10.0.0.1", "10.0.0.2"));
+        await().until(() -> seedWatcher.current().seeds().seeds().size() == 2);
+
+        found.set(List.of());
+        await().until(() -> seedWatcher.current().problem().isPresent());
+        assertThat(seedWatcher.current().seeds()).hasToString("10.0.0.1:8850,10.0.0.2:8850");
+
+        found.set(List.of("10.0.0.1"));
+        await().until(() -> seedWatcher.current().seeds().seeds().size() == 1);
+        assertThat(seedWatcher.current().problem()).isEmpty();
+    }
+
+    @Test
+    void takesTwoNamesForTwoNodes() throws IOException {
+        SeedListWatcher.Location location =
+                new SeedListWatcher.Location.InKey("nacos.member.list", "one.example two.example");
+
+        SeedList seedList = open(location, 0, List.of()).current();
+        assertThat(seedList.seeds().seeds()).hasSize(2);
+        assertThat(seedList.incompleteReason()).isEmpty();
+    }
+
+    @Test
+    void treatsLocalHostNamesLikeLoopbackAddresses() throws IOException {
+        SeedListWatcher.Location several =
+                new SeedListWatcher.Location.InKey(
+                        "test", "localhost:8850 host:8851 127.0.0.1:8852");
+        assertThat(open(several, 0, List.of("127.0.0.1")).current().seeds())
+                .hasToString("127.0.0.1:8850,127.0.0.1:8852,host:8851");
+        assertThat(open(several, 0, List.of("127.0.1.1", "::1")).current().seeds().seeds())
+                .hasSize(3);
+        assertThatThrownBy(() -> open(several, 0, List.of("10.0.0.1", "127.0.0.1")))
+                .hasMessageContaining("test: 127.0.0.1:8850 leads each machine to itself, so host");
+        assertThatThrownBy(() -> open(several, 0, List.of()))
+                .hasMessageContaining("host:8851 cannot reach that node");
+    }
+
+    @Test
+    void refusesOneNodeUnderTwoNames() {
+        SeedListWatcher.Location twice =
+                new SeedListWatcher.Location.InKey("test", "localhost,host,127.0.0.1");
+        assertThatThrownBy(() -> open(twice, 0, List.of("127.0.0.1")))
+                .hasMessageStartingWith(
+                        "test: the entries 127.0.0.1:8848, host:8848 lead to one node");
+    }
+
+    private SeedListWatcher open(
+            SeedListWatcher.Location location, int size, List<String> addresses)
+            throws IOException {
+        return SeedListWatcher.open(
+                runtime, new SeedListWatcher.Settings(location, 8848, size), _ -> addresses);
+    }
+}

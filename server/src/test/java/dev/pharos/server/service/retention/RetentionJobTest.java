@@ -1,0 +1,248 @@
+package dev.pharos.server.service.retention;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.core.access.AccessView;
+import dev.pharos.core.config.ConfigValidator;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.NamingValidator;
+import dev.pharos.server.bootstrap.services.InMemoryCommandLog;
+import dev.pharos.server.bootstrap.settings.ComponentSettings;
+import dev.pharos.server.cli.admin.InMemoryHistoryStore;
+import dev.pharos.server.diagnosis.FindingRegistry;
+import dev.pharos.server.metrics.PushMeter;
+import dev.pharos.server.push.ManualRuntime;
+import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.config.ConfigEdit;
+import dev.pharos.server.service.config.ConfigEditor;
+import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.config.ConfigWriter;
+import dev.pharos.server.service.config.EditRules;
+import dev.pharos.server.service.config.NamespaceService;
+import dev.pharos.server.service.config.WriteGuard;
+import dev.pharos.server.service.memory.MemoryMonitor;
+import dev.pharos.server.service.naming.InstanceService;
+import dev.pharos.server.service.naming.NamingWriter;
+import dev.pharos.server.service.naming.ServiceCatalogService;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.log.CommandLog;
+import dev.pharos.server.spi.log.MemberLevels;
+import dev.pharos.server.spi.log.StateMemoryLimits;
+import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.LevelGate;
+import dev.pharos.server.state.NamingStateMachine;
+import dev.pharos.server.state.StateMachines;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Automatic removal of old history and unused instance overrides. */
+final class RetentionJobTest {
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final ConfigKey KEY = new ConfigKey(Namespace.PUBLIC, "g", "d");
+    private static final Caller CALLER = new Caller("127.0.0.1", "", "", "");
+    private static final ServiceName ORDERS =
+            new ServiceName(Namespace.PUBLIC, ServiceName.DEFAULT_GROUP, "orders");
+    private static final Instance ONE = Instance.at(ORDERS, "10.0.0.1", 80);
+    private static final ConfigKey OTHER = new ConfigKey(Namespace.PUBLIC, "g", "other");
+
+    private static final ComponentSettings COMPONENT_SETTINGS = ComponentSettings.standard();
+
+    private final ManualRuntime runtime = new ManualRuntime();
+    private final PushDispatcher dispatcher =
+            new PushDispatcher(runtime, COMPONENT_SETTINGS.push(), PushMeter.fresh());
+    private final ConfigStateMachine stateMachine =
+            new ConfigStateMachine(
+                    runtime,
+                    ComponentSettings.standard().state(),
+                    dispatcher,
+                    new InMemoryHistoryStore());
+    private final NamingStateMachine naming =
+            new NamingStateMachine(runtime, ComponentSettings.standard().state(), dispatcher);
+    private final CommandLog log =
+            new InMemoryCommandLog(runtime, new StateMachines(naming, stateMachine, List.of()));
+    private final ConfigWriter configWriter =
+            new ConfigWriter(
+                    runtime,
+                    log,
+                    stateMachine,
+                    COMPONENT_SETTINGS.configMemory(),
+                    new MemoryMonitor(new FindingRegistry(), () -> StateMemoryLimits.NONE),
+                    new AccessControl(() -> AccessView.EMPTY),
+                    WriteGuard.NONE);
+    private final ConfigService configs =
+            new ConfigService(
+                    new ConfigEditor(
+                            runtime,
+                            configWriter,
+                            new EditRules(new ConfigValidator(1000), stateMachine),
+                            new LevelGate(
+                                    MemberLevels.ALONE,
+                                    new StateMachines(naming, stateMachine, List.of()))),
+                    dispatcher);
+    private boolean leads = true;
+    private final NamingValidator validator = new NamingValidator(1000);
+    private final NamingWriter writer =
+            new NamingWriter(
+                    naming::submit,
+                    log,
+                    naming,
+                    COMPONENT_SETTINGS.namingMemory(),
+                    new MemoryMonitor(new FindingRegistry(), () -> StateMemoryLimits.NONE),
+                    new AccessControl(() -> AccessView.EMPTY));
+    private final ServiceCatalogService catalog =
+            new ServiceCatalogService(validator, writer, naming);
+    private final InstanceService registering =
+            new InstanceService(runtime, validator, writer, naming);
+
+    @Test
+    void removesHistoryOlderThanTheRetention() {
+        start(Settings.standard().with(SettingKeys.HISTORY_RETENTION, Duration.ofDays(30)));
+        publish(KEY, "first");
+        runtime.pass(Duration.ofDays(20));
+        publish(KEY, "second");
+        runtime.pass(Duration.ofDays(10).minus(HOUR));
+        assertThat(historyContents(KEY)).containsExactly("first", "first");
+
+        runtime.pass(HOUR.multipliedBy(2));
+        assertThat(configs.history(CALLER, KEY)).hasSize(1);
+        runtime.pass(Duration.ofDays(20));
+        assertThat(configs.history(CALLER, KEY)).isEmpty();
+        assertThat(configs.find(CALLER, KEY)).isPresent();
+    }
+
+    @Test
+    void keepsTheConfiguredNumberOfVersions() {
+        start(Settings.standard().with(SettingKeys.HISTORY_VERSIONS, 3));
+        for (int i = 0; i < 10; i++) {
+            publish(KEY, "v" + i);
+        }
+        publish(OTHER, "alone");
+        runtime.pass(HOUR);
+        assertThat(historyContents(KEY)).containsExactly("v8", "v7", "v6");
+        assertThat(historyContents(OTHER)).containsExactly("alone");
+    }
+
+    @Test
+    void removesHistoryOnlyOnTheLeader() {
+        leads = false;
+        start(Settings.standard().with(SettingKeys.HISTORY_VERSIONS, 1));
+        publish(KEY, "first");
+        publish(KEY, "second");
+        runtime.pass(HOUR);
+        assertThat(configs.history(CALLER, KEY)).hasSize(2);
+
+        leads = true;
+        runtime.pass(HOUR);
+        assertThat(configs.history(CALLER, KEY)).hasSize(1);
+    }
+
+    @Test
+    void keepsOverridesOfAbsentInstancesForTheRetention() {
+        start(Settings.standard().with(SettingKeys.OVERRIDE_RETENTION, Duration.ofDays(2)));
+        register();
+        disable();
+        registering.deregister(CALLER, ORDERS, ONE.ip(), ONE.port(), true);
+        runtime.pass(Duration.ofDays(2).minus(HOUR));
+
+        register();
+        assertThat(enabled()).isFalse();
+        registering.deregister(CALLER, ORDERS, ONE.ip(), ONE.port(), true);
+        runtime.pass(Duration.ofDays(2).plus(HOUR));
+
+        register();
+        assertThat(enabled()).isTrue();
+    }
+
+    /** Another instance may have the address by then. */
+    @Test
+    void keepsOverridesThatDisableNothingForMinutesOnly() {
+        start(Settings.standard());
+        register();
+        registering.update(CALLER, ORDERS, ONE.withWeight(3), true).toCompletableFuture().join();
+        registering.deregister(CALLER, ORDERS, ONE.ip(), ONE.port(), true);
+        runtime.pass(Duration.ofMinutes(10));
+        register();
+        assertThat(registered().weight()).isEqualTo(3);
+
+        registering.deregister(CALLER, ORDERS, ONE.ip(), ONE.port(), true);
+        runtime.pass(HOUR);
+        register();
+        assertThat(registered().weight()).isEqualTo(ONE.weight());
+    }
+
+    /** Each service stands for another node, or for the same one after a restart. */
+    @Test
+    void removesNamespacesThatHaveBecomeEmpty() {
+        start(Settings.standard());
+        Namespace dev = new Namespace("dev");
+        ConfigKey key = new ConfigKey(dev, "g", "d");
+        namespaces().create(CALLER, "dev", "development", "").toCompletableFuture().join();
+        publish(key, "content");
+        namespaces().remove(CALLER, dev).toCompletableFuture().join();
+        runtime.pass(HOUR);
+        assertThat(namespaces().namespaces()).extracting(one -> one.name()).contains("development");
+
+        configs.remove(CALLER, key).toCompletableFuture().join();
+        assertThat(namespaces().namespaces()).isEmpty();
+        runtime.pass(HOUR);
+        assertThat(stateMachine.namespaces()).isEmpty();
+    }
+
+    private NamespaceService namespaces() {
+        return new NamespaceService(runtime, configWriter, stateMachine, naming);
+    }
+
+    private void register() {
+        registering.register(CALLER, ORDERS, ONE).toCompletableFuture().join();
+    }
+
+    private void disable() {
+        registering
+                .update(CALLER, ORDERS, ONE.withEnabled(false), true)
+                .toCompletableFuture()
+                .join();
+    }
+
+    private boolean enabled() {
+        return registered().enabled();
+    }
+
+    private Instance registered() {
+        return registering.view(CALLER, ORDERS).value().instances().getFirst();
+    }
+
+    private void start(Settings settings) {
+        new RetentionJob(
+                        runtime,
+                        configs,
+                        catalog,
+                        namespaces(),
+                        new ComponentSettings(settings).retention(),
+                        () -> leads)
+                .start();
+    }
+
+    /** Returns the history contents; an update records the content before it. */
+    private List<String> historyContents(ConfigKey key) {
+        return configs.history(CALLER, key).stream()
+                .map(
+                        row ->
+                                configs.historyRow(CALLER, row.number())
+                                        .orElseThrow()
+                                        .body()
+                                        .content()
+                                        .text())
+                .toList();
+    }
+
+    private void publish(ConfigKey key, String text) {
+        configs.write(CALLER, ConfigEdit.Replace.of(key, text)).toCompletableFuture().join();
+    }
+}

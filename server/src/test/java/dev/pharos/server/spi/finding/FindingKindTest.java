@@ -1,0 +1,97 @@
+package dev.pharos.server.spi.finding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The catalogue, and its list in the manual; {@code -Dupdate=true} writes that anew. */
+final class FindingKindTest {
+    private static final Path MANUAL = Path.of("../docs/troubleshooting.md");
+    private static final String HEAD = "| code | cause | remedy |\n|---|---|---|\n";
+
+    @ParameterizedTest
+    @EnumSource
+    void fillsBothLanguages(FindingKind kind) {
+        Object[] values = kind.arguments().stream().map(name -> "<" + name + ">").toArray();
+        Findings.Finding finding = kind.at("<place>", values);
+
+        assertThat(finding.name()).matches("[a-z]+(-[a-z]+)+");
+        assertThat(finding.cause() + finding.remedy())
+                .doesNotContain("{")
+                .doesNotContainPattern("\\p{IsHan}");
+        assertThat(finding.causeText().chinese()).doesNotContain("{").containsPattern("\\p{IsHan}");
+        assertThat(finding.remedyText().chinese()).doesNotContain("{");
+        assertThat(commands(finding.remedyText().chinese())).isEqualTo(commands(finding.remedy()));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void hasTheSameFactsInBothLanguages(FindingKind kind) {
+        for (Phrase template : List.of(kind.cause(), kind.remedy())) {
+            assertThat(facts(template.chinese())).isEqualTo(facts(template.english()));
+        }
+    }
+
+    /** The place is shown beside each finding anyway. */
+    private static List<String> facts(String template) {
+        return Phrase.of(template).placeholders().stream()
+                .filter(name -> !name.equals("place"))
+                .sorted()
+                .toList();
+    }
+
+    private static List<String> commands(String remedy) {
+        return Pattern.compile("`[^`]+`")
+                .matcher(remedy)
+                .results()
+                .map(one -> one.group())
+                .sorted()
+                .toList();
+    }
+
+    @Test
+    void valuesStayText() {
+        assertThat(FindingKind.CONSOLE_PORT.at("a", "$1 \\ {place}").cause())
+                .isEqualTo("$1 \\ {place}");
+    }
+
+    @Test
+    void manualListsAllFindings() throws IOException {
+        String table =
+                Stream.of(FindingKind.values())
+                        .sorted(Comparator.comparing(FindingKind::code))
+                        .map(
+                                kind ->
+                                        "| `%s` | %s | %s |\n"
+                                                .formatted(
+                                                        kind.code(),
+                                                        cell(kind.cause()),
+                                                        cell(kind.remedy())))
+                        .collect(Collectors.joining());
+        String manual = Files.readString(MANUAL);
+        String expected = manual.substring(0, manual.indexOf(HEAD)) + HEAD + table;
+        if (Boolean.getBoolean("update")) {
+            Files.writeString(MANUAL, expected);
+        }
+        assertThat(Files.readString(MANUAL)).as("-Dupdate=true writes it").isEqualTo(expected);
+    }
+
+    private static String cell(Phrase template) {
+        Object[] names =
+                template.placeholders().stream()
+                        .map(name -> name.equals("options") ? "" : name.toUpperCase(Locale.ROOT))
+                        .toArray();
+        return template.with(names).english().replace("*", "\\*");
+    }
+}

@@ -1,0 +1,77 @@
+package dev.pharos.server.storage.commandlog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.server.push.ManualRuntime;
+import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.storage.mysql.SqlFailures;
+import java.sql.SQLException;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class DatabaseStatusTest {
+    private static final Duration QUICK = Duration.ofMillis(100);
+    private static final Duration SLOW = Duration.ofSeconds(2);
+
+    private final ManualRuntime runtime = new ManualRuntime();
+    private final DatabaseStatus status = new DatabaseStatus(runtime);
+
+    @BeforeEach
+    void writeQuickly() {
+        status.begins();
+        runtime.pass(QUICK);
+        status.works("db:3306");
+        status.rests();
+        assertThat(status.refusal()).isEmpty();
+    }
+
+    @Test
+    void refusesWritesBetweenTwoSlowAnswers() {
+        status.begins();
+        runtime.pass(SLOW);
+        assertThat(status.refusal()).isPresent();
+        status.asks();
+        runtime.pass(QUICK);
+        assertThat(status.refusal()).as("after the first answer").isPresent();
+        runtime.pass(SLOW);
+        status.works("db:3306");
+        status.rests();
+        assertThat(status.refusal()).as("after the second answer").isPresent();
+    }
+
+    @Test
+    void tellsAWrongPasswordFromADatabaseThatIsDown() {
+        assertThat(failWith(new SQLException("Access denied", "28000", 1045)).remedy())
+                .contains("db.user", "db.password");
+        assertThat(failWith(new SQLException("Connection refused", "08000", -1)).name())
+                .isEqualTo("database-unreachable");
+        assertThat(failWith(SqlFailures.readOnly()).name()).isEqualTo("database-unusable");
+        assertThat(status.refusal().orElseThrow().message()).doesNotContain("reads");
+
+        status.works("db:3306");
+        assertThat(status.finding()).isEmpty();
+        status.begins();
+        runtime.pass(SLOW);
+        assertThat(status.finding().map(Finding::name)).contains("database-unreachable");
+    }
+
+    private Finding failWith(SQLException failure) {
+        status.fails(SqlFailures.findingOf(failure), "db:3306: " + failure.getMessage());
+        return status.finding().orElseThrow();
+    }
+
+    @Test
+    void acceptsWritesAgainAfterQuickAnswers() {
+        status.begins();
+        runtime.pass(SLOW);
+        status.asks();
+        status.works("db:3306");
+        status.rests();
+        status.begins();
+        runtime.pass(QUICK);
+        status.works("db:3306");
+        status.rests();
+        assertThat(status.refusal()).isEmpty();
+    }
+}

@@ -1,0 +1,26 @@
+package dev.pharos.server.storage.commandlog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.server.diagnosis.FindingRegistry;
+import dev.pharos.server.push.ManualRuntime;
+import dev.pharos.server.spi.finding.Findings;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class LostChangesReportTest {
+    @Test
+    void isShownForADay() {
+        ManualRuntime runtime = new ManualRuntime();
+        Findings findings = new FindingRegistry();
+        new LostChangesReport(runtime, findings)
+                .report(new AppliedChanges.Lost(2, 3, List.of("public/g/a")));
+        runtime.pass(Duration.ofHours(23));
+        assertThat(findings.now())
+                .singleElement()
+                .satisfies(one -> assertThat(one.place()).isEqualTo("revisions 2 to 3"));
+        runtime.pass(Duration.ofHours(2));
+        assertThat(findings.now()).isEmpty();
+    }
+}

@@ -1,0 +1,36 @@
+package dev.pharos.server.storage.connection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariConfig;
+import dev.pharos.server.storage.MysqlSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class PoolSettingsTest {
+    @Test
+    void acceptsTheSpellingsOfSpringAndRemarksOnUnknownNames() {
+        MysqlSettings.Database database =
+                new MysqlSettings.Database("jdbc:mysql://127.0.0.1/nacos", "u", "p");
+        Map<String, String> pool =
+                Map.of(
+                        "maximum-pool-size",
+                        "7",
+                        "CONNECTION_TIMEOUT",
+                        "2000",
+                        "driver-class-name",
+                        "absent.Driver",
+                        "max-active",
+                        "9");
+        MysqlSettings settings =
+                new MysqlSettings(List.of(database), pool, Duration.ofSeconds(1), 1, 1);
+
+        HikariConfig config = PoolSettings.of(settings, database);
+        assertThat(config.getMaximumPoolSize()).isEqualTo(7);
+        assertThat(config.getConnectionTimeout()).isEqualTo(2000);
+        assertThat(settings.check())
+                .containsExactly("db.pool.config.max-active has no meaning here");
+    }
+}
