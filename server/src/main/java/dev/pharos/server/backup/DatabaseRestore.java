@@ -5,8 +5,8 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.server.service.account.AccountRestore;
 import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import dev.pharos.server.spi.store.NacosAccounts;
+import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.RestorePolicy;
-import dev.pharos.server.storage.commandlog.MysqlLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,14 +21,14 @@ public final class DatabaseRestore implements AutoCloseable {
     private static final Duration LOCK_PAUSE = Duration.ofMillis(200);
 
     private final PendingRestore pending;
-    private final MysqlLog configs;
+    private final DatabaseStore configs;
     private final Optional<NacosAccounts.Exchange> accountTables;
 
     /**
      * Locks the accounts unless the database keeps them. Order: before the node's log starts, or
      * nodes that join would take the accounts over as they are.
      */
-    public DatabaseRestore(PendingRestore pending, MysqlLog configs, NacosAccounts accounts)
+    public DatabaseRestore(PendingRestore pending, DatabaseStore configs, NacosAccounts accounts)
             throws IOException {
         this.pending = pending;
         this.configs = configs;

@@ -1,16 +1,12 @@
 package dev.pharos.server.bootstrap;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.pharos.server.bootstrap.ports.AdvertisedEndpoints;
 import dev.pharos.server.bootstrap.ports.TlsPorts;
+import dev.pharos.server.bootstrap.process.Release;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.Readiness;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -82,7 +78,7 @@ public final class Banner {
         %sready after %d ms
         """
                 .formatted(
-                        version(),
+                        Release.version(),
                         peer.isEmpty() ? "standalone" : "cluster",
                         localUrl(),
                         (isHttpsOnly ? "https://" : "http://")
@@ -119,14 +115,5 @@ public final class Banner {
     private String peers() {
         return peer.map(self -> "  peers   " + self.peerPort() + ", as node " + self.id() + "\n")
                 .orElse("");
-    }
-
-    /** Returns the version, from a resource that the build writes. */
-    public static String version() {
-        try (InputStream version = Banner.class.getResourceAsStream("version.txt")) {
-            return version == null ? "unknown" : new String(version.readAllBytes(), UTF_8).strip();
-        } catch (IOException e) {
-            throw new UncheckedIOException("version.txt", e);
-        }
     }
 }

@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 
 import dev.pharos.core.access.User;
 import dev.pharos.server.bootstrap.process.HostNameCache;
+import dev.pharos.server.bootstrap.process.Release;
 import dev.pharos.server.bootstrap.services.FirstAdmin;
 import dev.pharos.server.bootstrap.settings.Arguments;
 import dev.pharos.server.bootstrap.settings.SettingsLoader;
@@ -67,7 +68,7 @@ public final class Main {
         switch (Arguments.parse(List.of(words))) {
             case Arguments.Start start -> System.exit(new Main().run(start));
             case Arguments.Help _ -> System.out.print(Arguments.USAGE);
-            case Arguments.Version _ -> System.out.println("Pharos " + Banner.version());
+            case Arguments.Version _ -> System.out.println("Pharos " + Release.version());
             case Arguments.Wrong wrong -> {
                 System.err.println("pharos: " + wrong.line());
                 System.exit(WRONG_USE);

@@ -14,6 +14,7 @@ import dev.pharos.server.bootstrap.ports.TlsPorts;
 import dev.pharos.server.bootstrap.process.IdleHeapTrimmer;
 import dev.pharos.server.bootstrap.process.OpenFileLimit;
 import dev.pharos.server.bootstrap.process.ProcessMemory;
+import dev.pharos.server.bootstrap.process.Release;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.bootstrap.services.FirstAdmin;
 import dev.pharos.server.bootstrap.settings.AuthSettings;
@@ -126,7 +127,7 @@ final class NodeRunner implements AutoCloseable {
             }
             throw e;
         }
-        LOG.info("ready version={} {}", Banner.version(), banner.addresses());
+        LOG.info("ready version={} {}", Release.version(), banner.addresses());
     }
 
     private static boolean isPortTaken(Throwable failure) {

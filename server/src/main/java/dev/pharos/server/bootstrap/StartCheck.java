@@ -11,7 +11,7 @@ import dev.pharos.server.bootstrap.settings.Arguments;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.settings.DirectorySettings;
 import dev.pharos.server.bootstrap.settings.SettingsLoader;
-import dev.pharos.server.bootstrap.storage.MysqlStorage;
+import dev.pharos.server.bootstrap.storage.DatabaseStorage;
 import dev.pharos.server.cluster.seed.SeedList;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
@@ -22,7 +22,7 @@ import dev.pharos.server.spi.cluster.SeedNode;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.spi.finding.Phrase;
-import dev.pharos.server.storage.MysqlSettings;
+import dev.pharos.server.storage.StorageSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -99,8 +99,8 @@ public final class StartCheck {
      *
      * @throws SettingException when it keeps its configurations in the data folder
      */
-    public static MysqlSettings database(LoadedSettings loaded) throws SettingException {
-        return MysqlStorage.settings(loaded)
+    public static StorageSettings database(LoadedSettings loaded) throws SettingException {
+        return DatabaseStorage.settings(loaded)
                 .orElseThrow(
                         () ->
                                 new SettingException(

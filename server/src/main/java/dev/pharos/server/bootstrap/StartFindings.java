@@ -5,7 +5,7 @@ import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.node.StoreGuard;
 import dev.pharos.server.bootstrap.process.OpenFileLimit;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
-import dev.pharos.server.bootstrap.storage.MysqlStorage;
+import dev.pharos.server.bootstrap.storage.DatabaseStorage;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.folder.DiskCheck;
 import dev.pharos.server.settings.LoadedSettings;
@@ -113,7 +113,7 @@ public final class StartFindings {
         all.addAll(loaded.findings());
         StoreGuard.check(loaded, folder).ifPresent(all::add);
         if (loaded.store() instanceof StoreChoice.Chosen) {
-            ofSettings(() -> MysqlStorage.settings(loaded));
+            ofSettings(() -> DatabaseStorage.settings(loaded));
         }
         if (settings.of(SettingKeys.STANDALONE)) {
             nodeId.map(NodeId::new)

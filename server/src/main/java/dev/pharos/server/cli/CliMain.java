@@ -2,7 +2,7 @@ package dev.pharos.server.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.pharos.server.bootstrap.Banner;
+import dev.pharos.server.bootstrap.process.Release;
 import dev.pharos.server.cli.admin.AuditCli;
 import dev.pharos.server.cli.admin.DatabaseCli;
 import dev.pharos.server.cli.admin.EncryptionCli;
@@ -19,6 +19,7 @@ import dev.pharos.server.cli.node.DoctorCli;
 import dev.pharos.server.cli.node.DrainCli;
 import dev.pharos.server.cli.node.SettingsCli;
 import dev.pharos.server.cli.node.StatusCli;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.request.RequestCli;
 import dev.pharos.server.cli.service.ServiceCli;
 import dev.pharos.server.files.Platform;
@@ -64,14 +65,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "3 the node does not run or does not answer. No other node is asked instead."
         })
 public final class CliMain {
-    /** Exit code for a negative answer, such as an absent configuration. */
-    public static final int NEGATIVE = 1;
-
-    /** Exit code for a failed command. */
-    public static final int FAILED = 2;
-
-    /** Exit code when no node answers. */
-    static final int NO_NODE = 3;
 
     private static final List<Class<?>> COMMANDS =
             List.of(
@@ -140,7 +133,7 @@ public final class CliMain {
     static final class Version implements CommandLine.IVersionProvider {
         @Override
         public String[] getVersion() {
-            return new String[] {"Pharos " + Banner.version()};
+            return new String[] {"Pharos " + Release.version()};
         }
     }
 
@@ -156,12 +149,14 @@ public final class CliMain {
                         ? "see " + name + " --help"
                         : "did you mean " + near.getFirst() + "?";
         command.getErr().println(name + ": " + wrong.getMessage() + " (" + remedy + ")");
-        return FAILED;
+        return ExitCodes.FAILED;
     }
 
     private static int failed(
             Exception failure, CommandLine command, CommandLine.ParseResult parsed) {
         command.getErr().println("pharos: " + LogText.escape(String.valueOf(failure.getMessage())));
-        return failure instanceof NodeClient.UnreachableException ? NO_NODE : FAILED;
+        return failure instanceof NodeClient.UnreachableException
+                ? ExitCodes.NO_NODE
+                : ExitCodes.FAILED;
     }
 }

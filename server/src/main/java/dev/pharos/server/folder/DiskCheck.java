@@ -1,7 +1,6 @@
 package dev.pharos.server.folder;
 
 import dev.pharos.core.model.Fault;
-import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.cluster.raft.DiskSpaceGuard;
 import dev.pharos.server.cluster.raft.SlowDiskDetector;
 import dev.pharos.server.metrics.WriteTimer;
@@ -50,13 +49,14 @@ public final class DiskCheck {
             NodeRuntime runtime,
             Path folder,
             WriteTimer writes,
-            DurableLog log,
+            Supplier<Optional<Fault>> refusal,
+            Optional<MemberHealth> health,
             Findings findings) {
         return FindingWatch.start(
                 runtime,
                 findings,
                 LASTING_CHECKS,
-                new DiskCheck(folder, writes, log.servicesRefusal(), log.health())::run);
+                new DiskCheck(folder, writes, refusal, health)::run);
     }
 
     /** Returns the finding of a disk that is full or nearly so. The folder need not exist yet. */

@@ -5,7 +5,6 @@ import dev.pharos.core.command.Outcome;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.CommitHandler;
-import dev.pharos.server.storage.commandlog.MysqlLog;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -14,9 +13,10 @@ import java.util.concurrent.CompletionStage;
  * @param services log of all other subjects
  * @param waitsForServices whether a barrier waits for both logs
  */
-public record RoutingCommandLog(CommandLog services, MysqlLog configs, boolean waitsForServices)
+public record RoutingCommandLog(
+        CommandLog services, DatabaseStore configs, boolean waitsForServices)
         implements CommandLog {
-    public RoutingCommandLog(CommandLog services, MysqlLog configs) {
+    public RoutingCommandLog(CommandLog services, DatabaseStore configs) {
         this(services, configs, true);
     }
 

@@ -9,6 +9,7 @@ import dev.pharos.server.bootstrap.node.NodeAssembly;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.config.ConfigCli;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.folder.DataFolder;
@@ -520,7 +521,7 @@ final class CliMainTest {
     void standaloneNodeCannotFormACluster() {
         ProcessResult form = runAtServer("cluster", "form", "--without", "10.0.0.1:8848");
 
-        assertThat(form.status()).isEqualTo(CliMain.FAILED);
+        assertThat(form.status()).isEqualTo(ExitCodes.FAILED);
         assertThat(form.err()).contains("this node runs standalone; start it in cluster mode");
     }
 

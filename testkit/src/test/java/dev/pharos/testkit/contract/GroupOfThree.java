@@ -12,6 +12,7 @@ import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.RaftLog;
+import dev.pharos.server.cluster.raft.member.ClusterAccess;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.RaftRole;
@@ -116,8 +117,8 @@ public final class GroupOfThree implements CommandLog {
         SystemRuntime runtime = new SystemRuntime((_, failure) -> failure.printStackTrace());
         PeerConnections connections = InProcessPeerLinks.open(runtime, id, 0);
         Fault noLeader = new Fault.NoLeader("no leader in this test", "wait");
-        RaftLog.Cluster cluster =
-                new RaftLog.Cluster(connections, () -> new NoLeaderReason(noLeader, 60_000));
+        ClusterAccess cluster =
+                new ClusterAccess(connections, () -> new NoLeaderReason(noLeader, 60_000));
         RaftLog log = RaftLogs.member(runtime, id.value(), folder, handler, cluster);
         return new Node(id, runtime, connections, log);
     }

@@ -11,9 +11,10 @@ import dev.pharos.server.spi.log.CommitHandler;
 import dev.pharos.server.spi.store.ClusterStore;
 import dev.pharos.server.spi.store.ConfigReplica;
 import dev.pharos.server.spi.store.Decryption;
-import dev.pharos.server.storage.MysqlSettings;
+import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.RoutingCommandLog;
-import dev.pharos.server.storage.commandlog.MysqlLog;
+import dev.pharos.server.storage.StorageSettings;
+import dev.pharos.server.storage.factory.Databases;
 import dev.pharos.testkit.mysql.MariaDb;
 import dev.pharos.testkit.mysql.NacosDatabase;
 import java.io.IOException;
@@ -26,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Logs over a real MariaDB. */
-final class MysqlLogs {
+public final class MysqlLogs {
     private MysqlLogs() {}
 
     /** Starts a log over an empty database. */
@@ -34,11 +35,11 @@ final class MysqlLogs {
             throws IOException {
         MariaDb server = MariaDb.start(folder);
         NacosDatabase.create(server);
-        MysqlLog configs =
-                MysqlLog.start(
+        DatabaseStore configs =
+                startLog(
                         runtime,
                         settings(server),
-                        new MysqlLog.Dependencies(
+                        new DatabaseStore.Dependencies(
                                 handler,
                                 new NoState(),
                                 new ChangeLogCodec(),
@@ -51,10 +52,10 @@ final class MysqlLogs {
         return new WithServer(log, server);
     }
 
-    static MysqlSettings settings(MariaDb server) {
-        return new MysqlSettings(
+    static StorageSettings settings(MariaDb server) {
+        return new StorageSettings(
                 List.of(
-                        new MysqlSettings.Database(
+                        new StorageSettings.Database(
                                 server.url("nacos"), MariaDb.USER, MariaDb.PASSWORD)),
                 Map.of(),
                 Duration.ofSeconds(10),
@@ -102,5 +103,24 @@ final class MysqlLogs {
         public CompletionStage<Long> restore(ConfigState.Snapshot snapshot) {
             return CompletableFuture.completedStage(snapshot.counters().revision());
         }
+    }
+
+    /**
+     * Reads the configurations from the database. If it is away, the copy on the disk is used and
+     * the database is tried again in the background.
+     *
+     * @throws IOException with one line that says what an operator must change
+     */
+    public static DatabaseStore startLog(
+            NodeRuntime runtime, StorageSettings settings, DatabaseStore.Dependencies dependencies)
+            throws IOException {
+        DatabaseStore log = Databases.open(runtime, settings, dependencies);
+        try {
+            log.awaitState();
+        } catch (IOException e) {
+            log.close();
+            throw e;
+        }
+        return log;
     }
 }

@@ -2,6 +2,7 @@ package dev.pharos.testkit.contract;
 
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.cluster.raft.RaftSettings;
+import dev.pharos.server.cluster.raft.member.ClusterAccess;
 import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
 import dev.pharos.server.cluster.raft.snapshot.SnapshotSource;
 import dev.pharos.server.cluster.raft.storage.SegmentLogSettings;
@@ -46,7 +47,7 @@ final class RaftLogs {
             String id,
             Path folder,
             CommitHandler handler,
-            RaftLog.Cluster cluster)
+            ClusterAccess cluster)
             throws IOException {
         return RaftLog.start(
                 runtime,
@@ -65,7 +66,7 @@ final class RaftLogs {
     private static RaftLog.Dependencies parts(
             CommitHandler handler,
             Optional<SnapshotSource> snapshotSource,
-            Optional<RaftLog.Cluster> cluster) {
+            Optional<ClusterAccess> cluster) {
         LogMeter meter = LogMeter.fresh();
         return new RaftLog.Dependencies(
                 handler,

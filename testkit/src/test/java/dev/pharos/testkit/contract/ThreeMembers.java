@@ -5,6 +5,7 @@ import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.membership.ClusterMembership;
 import dev.pharos.server.cluster.membership.ClusterStateFile;
 import dev.pharos.server.cluster.raft.RaftLog;
+import dev.pharos.server.cluster.raft.member.ClusterAccess;
 import dev.pharos.server.cluster.seed.SeedListWatcher;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
@@ -98,7 +99,7 @@ final class ThreeMembers implements AutoCloseable {
                         id.value(),
                         home.resolve("raft"),
                         new GroupOfThree.Quiet(),
-                        new RaftLog.Cluster(connections, membership::noLeader));
+                        new ClusterAccess(connections, membership::noLeader));
         running.put(place, new Node(connections, membership, log));
         membership.start(log.group(), false);
         return membership.view();

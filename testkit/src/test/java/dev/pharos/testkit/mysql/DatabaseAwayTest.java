@@ -13,7 +13,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.storage.LocalCopy;
-import dev.pharos.server.storage.MysqlSettings;
+import dev.pharos.server.storage.StorageSettings;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -185,7 +185,7 @@ final class DatabaseAwayTest {
     @Test
     void startsFromItsOwnCopy() throws Exception {
         MemoryCopy copy = new MemoryCopy();
-        MysqlSettings settings = StorageNode.settings(server, NacosDatabase.OPERATOR);
+        StorageSettings settings = StorageNode.settings(server, NacosDatabase.OPERATOR);
         try (StorageNode node = StorageNode.start(settings, copy)) {
             node.run(publication("a", "one"));
         }
@@ -206,12 +206,12 @@ final class DatabaseAwayTest {
 
     @Test
     void startsWithAWrongPasswordAndSaysSo() throws Exception {
-        MysqlSettings right = StorageNode.settings(server, NacosDatabase.OPERATOR);
-        MysqlSettings.Database database = right.databases().getFirst();
-        MysqlSettings wrong =
-                new MysqlSettings(
+        StorageSettings right = StorageNode.settings(server, NacosDatabase.OPERATOR);
+        StorageSettings.Database database = right.databases().getFirst();
+        StorageSettings wrong =
+                new StorageSettings(
                         List.of(
-                                new MysqlSettings.Database(
+                                new StorageSettings.Database(
                                         database.url(), NacosDatabase.OPERATOR, "no")),
                         right.pool(),
                         right.writeTimeout(),
@@ -228,14 +228,16 @@ final class DatabaseAwayTest {
     }
 
     /** Returns settings with which a node reaches the database through a proxy. */
-    private MysqlSettings through(DatabaseProxy proxy) {
-        MysqlSettings direct = StorageNode.settings(server, NacosDatabase.OPERATOR);
+    private StorageSettings through(DatabaseProxy proxy) {
+        StorageSettings direct = StorageNode.settings(server, NacosDatabase.OPERATOR);
         String url =
                 server.url("nacos")
                         .replace(":" + server.port(), ":" + proxy.port())
                         .replace("socketTimeout=3000", "socketTimeout=20000"); // for a busy machine
-        return new MysqlSettings(
-                List.of(new MysqlSettings.Database(url, NacosDatabase.OPERATOR, MariaDb.PASSWORD)),
+        return new StorageSettings(
+                List.of(
+                        new StorageSettings.Database(
+                                url, NacosDatabase.OPERATOR, MariaDb.PASSWORD)),
                 direct.pool(),
                 direct.writeTimeout(),
                 direct.waitingMax(),

@@ -3,7 +3,7 @@ package dev.pharos.testkit.mysql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pharos.server.storage.MysqlSettings;
+import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.tables.DatabaseInspector;
 import dev.pharos.testkit.cluster.TestCertificate;
 import java.io.IOException;
@@ -45,10 +45,10 @@ final class DatabaseLoginTest {
 
     private static String login(String user, String password, String parameters)
             throws IOException {
-        MysqlSettings.Database database =
-                new MysqlSettings.Database(server.url("nacos") + parameters, user, password);
+        StorageSettings.Database database =
+                new StorageSettings.Database(server.url("nacos") + parameters, user, password);
         return DatabaseInspector.inspect(
-                        new MysqlSettings(
+                        new StorageSettings(
                                 List.of(database), Map.of(), Duration.ofSeconds(10), 1, 1))
                 .place();
     }

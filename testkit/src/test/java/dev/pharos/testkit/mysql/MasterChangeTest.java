@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.storage.MysqlSettings;
-import dev.pharos.server.storage.tables.MysqlHistoryStore;
+import dev.pharos.server.storage.StorageSettings;
+import dev.pharos.server.storage.tables.DatabaseHistoryStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -79,9 +79,9 @@ final class MasterChangeTest {
     }
 
     /** Returns settings in which the replica comes first. */
-    private MysqlSettings settings(String user) {
-        MysqlSettings one = StorageNode.settings(first, user);
-        return new MysqlSettings(
+    private StorageSettings settings(String user) {
+        StorageSettings one = StorageNode.settings(first, user);
+        return new StorageSettings(
                 List.of(
                         StorageNode.settings(second, user).databases().getFirst(),
                         one.databases().getFirst()),
@@ -119,10 +119,12 @@ final class MasterChangeTest {
         }
     }
 
-    private static MysqlSettings behind(DatabaseProxy proxy) {
+    private static StorageSettings behind(DatabaseProxy proxy) {
         String url = "jdbc:mysql://127.0.0.1:" + proxy.port() + "/nacos";
-        return new MysqlSettings(
-                List.of(new MysqlSettings.Database(url, NacosDatabase.OPERATOR, MariaDb.PASSWORD)),
+        return new StorageSettings(
+                List.of(
+                        new StorageSettings.Database(
+                                url, NacosDatabase.OPERATOR, MariaDb.PASSWORD)),
                 Map.of(),
                 SOON,
                 4096,
@@ -133,7 +135,8 @@ final class MasterChangeTest {
     void writesToTheNewMasterBehindOneAddress() throws Exception {
         try (DatabaseProxy proxy = DatabaseProxy.start(first.port());
                 StorageNode node = StorageNode.start(behind(proxy));
-                MysqlHistoryStore history = new MysqlHistoryStore(behind(proxy), fault -> fault)) {
+                DatabaseHistoryStore history =
+                        new DatabaseHistoryStore(behind(proxy), fault -> fault)) {
             node.log().reconnectOnServerChange(history);
             publish(node, "a", "one");
             assertThat(history.load(1)).isPresent();
@@ -231,7 +234,7 @@ final class MasterChangeTest {
             second.run(sql("STOP SLAVE"));
             publish(node, "a", "lost");
             second.run("SET GLOBAL read_only = 0");
-            MysqlSettings alone = StorageNode.settings(second, NacosDatabase.OPERATOR);
+            StorageSettings alone = StorageNode.settings(second, NacosDatabase.OPERATOR);
             try (StorageNode other = StorageNode.start(alone)) {
                 publish(other, "a", "kept");
             }

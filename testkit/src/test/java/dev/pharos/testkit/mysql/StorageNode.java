@@ -28,9 +28,10 @@ import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
 import dev.pharos.server.state.StateSettings;
 import dev.pharos.server.storage.ConflictPolicy;
+import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.LocalCopy;
-import dev.pharos.server.storage.MysqlSettings;
-import dev.pharos.server.storage.commandlog.MysqlLog;
+import dev.pharos.server.storage.StorageSettings;
+import dev.pharos.testkit.contract.MysqlLogs;
 import dev.pharos.testkit.state.HistoryMap;
 import java.io.IOException;
 import java.time.Duration;
@@ -53,11 +54,11 @@ final class StorageNode implements AutoCloseable {
     private final SystemRuntime runtime =
             new SystemRuntime((_, failure) -> failure.printStackTrace());
     private final ConfigStateMachine configs;
-    private final MysqlLog log;
+    private final DatabaseStore log;
     private final Findings findings = new FindingRegistry();
 
     private StorageNode(
-            MysqlSettings settings, Optional<LocalCopy> copy, ConfigState.Snapshot former)
+            StorageSettings settings, Optional<LocalCopy> copy, ConfigState.Snapshot former)
             throws IOException {
         StateSettings standard = ComponentSettings.standard().state();
         PushDispatcher dispatcher =
@@ -67,10 +68,10 @@ final class StorageNode implements AutoCloseable {
                 new StateMachines(
                         new NamingStateMachine(runtime, standard, dispatcher), configs, List.of());
         this.log =
-                MysqlLog.start(
+                MysqlLogs.startLog(
                         runtime,
                         settings,
-                        new MysqlLog.Dependencies(
+                        new DatabaseStore.Dependencies(
                                 handler,
                                 configs,
                                 new ChangeLogCodec(),
@@ -86,24 +87,24 @@ final class StorageNode implements AutoCloseable {
         }
     }
 
-    static StorageNode start(MysqlSettings settings) throws IOException {
+    static StorageNode start(StorageSettings settings) throws IOException {
         return new StorageNode(settings, Optional.empty(), new ConfigState().snapshot());
     }
 
-    static StorageNode start(MysqlSettings settings, LocalCopy copy) throws IOException {
+    static StorageNode start(StorageSettings settings, LocalCopy copy) throws IOException {
         return new StorageNode(settings, Optional.of(copy), new ConfigState().snapshot());
     }
 
     /** Starts a node whose data folder has configurations. */
-    static StorageNode startWith(MysqlSettings settings, ConfigState.Snapshot former)
+    static StorageNode startWith(StorageSettings settings, ConfigState.Snapshot former)
             throws IOException {
         return new StorageNode(settings, Optional.empty(), former);
     }
 
     /** Returns the settings for the database {@code nacos} of a server. */
-    static MysqlSettings settings(MariaDb server, String user) {
-        return new MysqlSettings(
-                List.of(new MysqlSettings.Database(server.url("nacos"), user, MariaDb.PASSWORD)),
+    static StorageSettings settings(MariaDb server, String user) {
+        return new StorageSettings(
+                List.of(new StorageSettings.Database(server.url("nacos"), user, MariaDb.PASSWORD)),
                 Map.of(),
                 SOON,
                 4096,
@@ -118,7 +119,7 @@ final class StorageNode implements AutoCloseable {
         return findings;
     }
 
-    MysqlLog log() {
+    DatabaseStore log() {
         return log;
     }
 

@@ -15,7 +15,7 @@ import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
-import dev.pharos.server.storage.MysqlSettings;
+import dev.pharos.server.storage.StorageSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -163,7 +163,7 @@ final class TakenOverTablesTest {
 
     @Test
     void copiesConfigurationsOfTheDataFolderOnce() throws Exception {
-        MysqlSettings settings = StorageNode.settings(server, MariaDb.USER);
+        StorageSettings settings = StorageNode.settings(server, MariaDb.USER);
         ConfigState state = new ConfigState();
         state.apply(new ConfigCommand.CreateNamespace(new Namespace("n"), "N", "", 1));
         state.apply(publish("formal", Optional.empty()));
@@ -186,7 +186,7 @@ final class TakenOverTablesTest {
     /** Nodes of a cluster are switched one after the other; the others go on meanwhile. */
     @Test
     void bringsWhatChangedInTheDataFolderAfterTheFirstNodeWasSwitched() throws Exception {
-        MysqlSettings settings = StorageNode.settings(server, MariaDb.USER);
+        StorageSettings settings = StorageNode.settings(server, MariaDb.USER);
         ConfigState state = new ConfigState();
         for (String dataId : List.of("folder", "database", "both", "gone", "same")) {
             state.apply(publication(dataId, "1"));
@@ -214,7 +214,7 @@ final class TakenOverTablesTest {
 
     @Test
     void refusesToMixConfigurationsOfTheDataFolderWithOthers() throws Exception {
-        MysqlSettings settings = StorageNode.settings(server, MariaDb.USER);
+        StorageSettings settings = StorageNode.settings(server, MariaDb.USER);
         try (StorageNode node = node()) {
             node.run(publication("a", "of the database"));
         }

@@ -10,7 +10,9 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -39,11 +41,13 @@ final class ArchitectureTest {
     private static final String SERVER = "dev.pharos.server..";
     private static final String API = "dev.pharos.server.api..";
     private static final String AUTH = "dev.pharos.server.auth..";
+    private static final String BACKUP = "dev.pharos.server.backup..";
     private static final String BOOTSTRAP = "dev.pharos.server.bootstrap..";
     private static final String CLI = "dev.pharos.server.cli..";
     private static final String CLUSTER = "dev.pharos.server.cluster..";
     private static final String DIAGNOSIS = "dev.pharos.server.diagnosis..";
     private static final String FILES = "dev.pharos.server.files..";
+    private static final String FOLDER = "dev.pharos.server.folder..";
     private static final String HEALTHCHECK = "dev.pharos.server.healthcheck..";
     private static final String LDAP = "dev.pharos.server.ldap..";
     private static final String LOGGING = "dev.pharos.server.logging..";
@@ -56,11 +60,24 @@ final class ArchitectureTest {
     private static final String STORAGE = "dev.pharos.server.storage..";
     private static final String TLS = "dev.pharos.server.tls..";
 
-    private static final String CLUSTER_MEMBERSHIP = "dev.pharos.server.cluster";
+    private static final String CLUSTER_AGREEMENT = "dev.pharos.server.cluster.agreement..";
+    private static final String CLUSTER_MEMBERSHIP = "dev.pharos.server.cluster.membership..";
+    private static final String CLUSTER_QUERY = "dev.pharos.server.cluster.query..";
+    private static final String CLUSTER_REPORT = "dev.pharos.server.cluster.report..";
+    private static final String CLUSTER_SEED = "dev.pharos.server.cluster.seed..";
     private static final String CLUSTER_CODEC = "dev.pharos.server.cluster.codec..";
     private static final String CLUSTER_RAFT = "dev.pharos.server.cluster.raft..";
     private static final String CLUSTER_REPLICATION = "dev.pharos.server.cluster.replication..";
     private static final String CLUSTER_TRANSPORT = "dev.pharos.server.cluster.transport..";
+
+    private static final String STORAGE_INTERFACE = "dev.pharos.server.storage";
+    private static final String STORAGE_CHANGELOG = "dev.pharos.server.storage.changelog..";
+    private static final String STORAGE_COMMANDLOG = "dev.pharos.server.storage.commandlog..";
+    private static final String STORAGE_CONNECTION = "dev.pharos.server.storage.connection..";
+    private static final String STORAGE_FACTORY = "dev.pharos.server.storage.factory..";
+    private static final String STORAGE_MYSQL = "dev.pharos.server.storage.mysql..";
+    private static final String STORAGE_RECOVERY = "dev.pharos.server.storage.recovery..";
+    private static final String STORAGE_TABLES = "dev.pharos.server.storage.tables..";
 
     private static final String SERVICE_SHARED = "dev.pharos.server.service";
     private static final String SERVICE_ACCOUNT = "dev.pharos.server.service.account..";
@@ -69,6 +86,7 @@ final class ArchitectureTest {
     private static final String SERVICE_ENCRYPTION = "dev.pharos.server.service.encryption..";
     private static final String SERVICE_MCP = "dev.pharos.server.service.mcp..";
     private static final String SERVICE_MEMORY = "dev.pharos.server.service.memory..";
+    private static final String SERVICE_RETENTION = "dev.pharos.server.service.retention..";
     private static final String SERVICE_REVIEW = "dev.pharos.server.service.review..";
     private static final String SERVICE_LOCK = "dev.pharos.server.service.lock..";
     private static final String SERVICE_VERSIONED = "dev.pharos.server.service.versioned..";
@@ -141,13 +159,17 @@ final class ArchitectureTest {
                 layer(SERVICE).mayUse(AUTH, PUSH, SPI, STATE, TEXT),
                 layer(STORAGE).mayUse(SPI),
                 layer(API).mayUse(SERVICE, SPI, TEXT, TLS),
+                layer(FOLDER).mayUse(CLUSTER, DIAGNOSIS, FILES, METRICS, SPI),
+                layer(BACKUP).mayUse(CLUSTER, FILES, FOLDER, SERVICE, SPI, STATE, STORAGE, TEXT),
                 layer(BOOTSTRAP)
                         .mayUse(
                                 API,
                                 AUTH,
+                                BACKUP,
                                 CLUSTER,
                                 DIAGNOSIS,
                                 FILES,
+                                FOLDER,
                                 HEALTHCHECK,
                                 LDAP,
                                 LOGGING,
@@ -162,8 +184,8 @@ final class ArchitectureTest {
                                 TLS),
                 layer(CLI)
                         .mayUse(
-                                API, BOOTSTRAP, CLUSTER, FILES, LOGGING, METRICS, PUSH, SERVICE,
-                                SETTINGS, SPI, STATE, STORAGE, TEXT, TLS));
+                                API, BACKUP, BOOTSTRAP, CLUSTER, FILES, FOLDER, LOGGING, METRICS,
+                                PUSH, SERVICE, SETTINGS, SPI, STATE, STORAGE, TEXT, TLS));
     }
 
     @Test
@@ -173,8 +195,51 @@ final class ArchitectureTest {
                 layer(CLUSTER_CODEC),
                 layer(CLUSTER_REPLICATION).mayUse(CLUSTER_CODEC),
                 layer(CLUSTER_TRANSPORT).mayUse(CLUSTER_CODEC),
-                layer(CLUSTER_MEMBERSHIP).mayUse(CLUSTER_CODEC, CLUSTER_TRANSPORT),
+                layer(CLUSTER_QUERY).mayUse(CLUSTER_CODEC),
+                layer(CLUSTER_SEED),
+                layer(CLUSTER_REPORT).mayUse(CLUSTER_CODEC, CLUSTER_SEED, CLUSTER_TRANSPORT),
+                layer(CLUSTER_MEMBERSHIP)
+                        .mayUse(CLUSTER_CODEC, CLUSTER_REPORT, CLUSTER_SEED, CLUSTER_TRANSPORT),
+                layer(CLUSTER_AGREEMENT)
+                        .mayUse(
+                                CLUSTER_CODEC,
+                                CLUSTER_MEMBERSHIP,
+                                CLUSTER_REPORT,
+                                CLUSTER_TRANSPORT),
                 layer(CLUSTER_RAFT).mayUse(CLUSTER_MEMBERSHIP, CLUSTER_CODEC));
+    }
+
+    @Test
+    void onlyTheInterfaceOfTheStorageIsUsedOutsideOfIt() {
+        noClasses()
+                .that()
+                .resideInAPackage(SERVER)
+                .and()
+                .resideOutsideOfPackage(STORAGE)
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(
+                        STORAGE_CHANGELOG,
+                        STORAGE_COMMANDLOG,
+                        STORAGE_CONNECTION,
+                        STORAGE_MYSQL,
+                        STORAGE_RECOVERY,
+                        STORAGE_TABLES)
+                .check(CLASSES);
+    }
+
+    @Test
+    void packagesOfTheStorageUseOnlyTheirLowerLayers() {
+        checkStackedLayers(
+                STORAGE,
+                STORAGE_INTERFACE,
+                STORAGE_MYSQL,
+                STORAGE_CONNECTION,
+                STORAGE_CHANGELOG,
+                STORAGE_TABLES,
+                STORAGE_RECOVERY,
+                STORAGE_COMMANDLOG,
+                STORAGE_FACTORY);
     }
 
     /** MCP servers and agents are kept as configurations and services; others stand alone. */
@@ -191,6 +256,7 @@ final class ArchitectureTest {
                 layer(SERVICE_ENCRYPTION).mayUse(SERVICE_SHARED),
                 layer(SERVICE_REVIEW).mayUse(SERVICE_CONFIG, SERVICE_SHARED),
                 layer(SERVICE_NAMING).mayUse(SERVICE_MEMORY, SERVICE_SHARED),
+                layer(SERVICE_RETENTION).mayUse(SERVICE_CONFIG, SERVICE_NAMING),
                 layer(SERVICE_VERSIONED).mayUse(SERVICE_CONFIG, SERVICE_NAMING, SERVICE_SHARED),
                 layer(SERVICE_AGENT).mayUse(SERVICE_VERSIONED, SERVICE_CONFIG, SERVICE_SHARED),
                 layer(SERVICE_MCP).mayUse(SERVICE_VERSIONED, SERVICE_CONFIG, SERVICE_SHARED));
@@ -246,7 +312,7 @@ final class ArchitectureTest {
                 "com.fasterxml.jackson..", API, AUTH, CLUSTER, LOGGING, BOOTSTRAP, STORAGE, TEXT);
         checkLibrary("java.sql..", HEALTHCHECK, STORAGE);
         checkLibrary("com.zaxxer.hikari..", STORAGE);
-        checkLibrary("org.mariadb..", STORAGE);
+        checkLibrary("org.mariadb..", STORAGE_MYSQL);
         checkLibrary("org.yaml.snakeyaml..", API, TEXT);
         checkLibrary("com.github.difflib..", CLI);
     }
@@ -276,6 +342,15 @@ final class ArchitectureTest {
         }
         rule.ensureAllClassesAreContainedInArchitecture()
                 .check(CLASSES.that(resideInAPackage(parent)));
+    }
+
+    /** Checks that each layer uses only the layers that are listed before it. */
+    private static void checkStackedLayers(String parent, String... names) {
+        checkLayers(
+                parent,
+                IntStream.range(0, names.length)
+                        .mapToObj(i -> layer(names[i]).mayUse(Arrays.copyOf(names, i)))
+                        .toArray(Layer[]::new));
     }
 
     private static void checkLibrary(String library, String... users) {

@@ -11,9 +11,9 @@ import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.storage.DataFolderStorage;
+import dev.pharos.server.bootstrap.storage.DatabaseStorage;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
-import dev.pharos.server.bootstrap.storage.MysqlStorage;
 import dev.pharos.server.cluster.codec.StateSnapshotCodec;
 import dev.pharos.server.cluster.codec.SubjectCodec;
 import dev.pharos.server.cluster.codec.Subjects;
@@ -38,7 +38,7 @@ import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
 import dev.pharos.server.state.SubjectMachine;
 import dev.pharos.server.storage.ConflictPolicy;
-import dev.pharos.server.storage.MysqlSettings;
+import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.testkit.mysql.MariaDb;
 import dev.pharos.testkit.mysql.NacosDatabase;
 import java.io.IOException;
@@ -183,7 +183,7 @@ final class NewSubjectTest {
             storage =
                     database.isEmpty()
                             ? disk
-                            : MysqlStorage.open(() -> disk, options(folder, database.get()));
+                            : DatabaseStorage.open(() -> disk, options(folder, database.get()));
             PushDispatcher pushes = new PushDispatcher(runtime, SETTINGS.push(), PushMeter.fresh());
             state =
                     new StateMachines(
@@ -218,11 +218,11 @@ final class NewSubjectTest {
         }
     }
 
-    private static MysqlStorage.Options options(Path folder, MariaDb server) {
+    private static DatabaseStorage.Options options(Path folder, MariaDb server) {
         var database =
-                new MysqlSettings.Database(server.url("nacos"), MariaDb.USER, MariaDb.PASSWORD);
-        return new MysqlStorage.Options(
-                new MysqlSettings(
+                new StorageSettings.Database(server.url("nacos"), MariaDb.USER, MariaDb.PASSWORD);
+        return new DatabaseStorage.Options(
+                new StorageSettings(
                         List.of(database), Map.of(), Duration.ofMinutes(1), 1024, 1 << 20),
                 SETTINGS.state(),
                 SETTINGS.push(),

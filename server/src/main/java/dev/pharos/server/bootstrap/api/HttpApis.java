@@ -61,7 +61,7 @@ import dev.pharos.server.api.rpc.RpcDispatcher;
 import dev.pharos.server.api.transfer.ConfigTransfers;
 import dev.pharos.server.api.transfer.TransferEndpoints;
 import dev.pharos.server.api.udp.UdpSubscriptions;
-import dev.pharos.server.bootstrap.Banner;
+import dev.pharos.server.bootstrap.process.Release;
 import dev.pharos.server.bootstrap.services.AccountServices;
 import dev.pharos.server.bootstrap.services.NodeInfo;
 import dev.pharos.server.bootstrap.services.NodeServices;
@@ -184,7 +184,7 @@ public final class HttpApis {
                         "Health",
                         new ActuatorEndpoints(exposedMetrics(), this::healthFor),
                         new OpenApiEndpoint(
-                                operations, info.endpoints().context(), Banner::version)));
+                                operations, info.endpoints().context(), Release::version)));
         operations.addAll(files);
     }
 

@@ -264,7 +264,13 @@ public final class NodeAssembly implements AutoCloseable {
 
     private void watchDisk(Path folder, DurableLog log) {
         FindingWatch watch =
-                DiskCheck.watch(runtime, folder, meters.log().writes(), log, components.findings());
+                DiskCheck.watch(
+                        runtime,
+                        folder,
+                        meters.log().writes(),
+                        log.servicesRefusal(),
+                        log.health(),
+                        components.findings());
         closing.push(watch::close);
     }
 

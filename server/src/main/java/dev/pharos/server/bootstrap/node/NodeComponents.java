@@ -6,8 +6,8 @@ import dev.pharos.server.backup.PendingRestore;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.storage.DataFolderStorage;
+import dev.pharos.server.bootstrap.storage.DatabaseStorage;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
-import dev.pharos.server.bootstrap.storage.MysqlStorage;
 import dev.pharos.server.cluster.raft.RaftSettings;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.folder.DataFolder;
@@ -17,7 +17,7 @@ import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.storage.ChangeHints;
 import dev.pharos.server.storage.ConflictPolicy;
-import dev.pharos.server.storage.MysqlSettings;
+import dev.pharos.server.storage.StorageSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -77,9 +77,9 @@ public record NodeComponents(
     public NodeComponents withConfiguredStorage(
             LoadedSettings loaded, DataFolder folder, ConflictPolicy policy)
             throws IOException, SettingException {
-        Optional<MysqlSettings> mysql = MysqlStorage.settings(loaded);
+        Optional<StorageSettings> database = DatabaseStorage.settings(loaded);
         Optional<PendingRestore> restore = PendingRestore.read(folder.path());
-        if (mysql.isEmpty()) {
+        if (database.isEmpty()) {
             if (restore.isPresent()) {
                 restore.get().completeWithoutDatabase();
             }
@@ -87,9 +87,9 @@ public record NodeComponents(
             return this;
         }
         ComponentSettings settings = new ComponentSettings(loaded.settings());
-        MysqlStorage.Options options =
-                new MysqlStorage.Options(
-                        mysql.get(),
+        DatabaseStorage.Options options =
+                new DatabaseStorage.Options(
+                        database.get(),
                         settings.state(),
                         settings.push(),
                         folder.configCopy(),
@@ -103,7 +103,7 @@ public record NodeComponents(
                                                 one.link(), () -> one.view().now().otherIds())),
                         cluster.map(one -> one.self().address()),
                         cluster.map(ClusterRuntime::store));
-        return with(() -> MysqlStorage.open(storageFactory, options));
+        return with(() -> DatabaseStorage.open(storageFactory, options));
     }
 
     public NodeComponents with(DurableStorage.Factory other) {

@@ -1,6 +1,5 @@
 package dev.pharos.server.bootstrap.process;
 
-import dev.pharos.server.bootstrap.Banner;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.client.ClientDirectory.NodeResources;
 import dev.pharos.server.spi.client.ClientDirectory.Usage;
@@ -19,7 +18,7 @@ public final class OwnResources {
         Runtime process = Runtime.getRuntime();
         return new NodeResources(
                 self,
-                Banner.version(),
+                Release.version(),
                 Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime()),
                 new Usage(process.totalMemory() - process.freeMemory(), process.maxMemory()),
                 stored.flatMap(file -> Optional.ofNullable(file.getParent()))

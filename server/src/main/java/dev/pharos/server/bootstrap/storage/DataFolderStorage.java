@@ -7,6 +7,7 @@ import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.cluster.raft.RaftSettings;
 import dev.pharos.server.cluster.raft.history.HistoryFiles;
+import dev.pharos.server.cluster.raft.member.ClusterAccess;
 import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
 import dev.pharos.server.cluster.raft.snapshot.NodeSnapshotSource;
 import dev.pharos.server.cluster.raft.storage.SegmentLogSettings;
@@ -66,7 +67,7 @@ public record DataFolderStorage(
                                     new SegmentLogStorage(folder, SEGMENTS, meter, diskSpace));
                             return segments.join();
                         },
-                        cluster.map(c -> new RaftLog.Cluster(c.link(), c::noLeader)),
+                        cluster.map(c -> new ClusterAccess(c.link(), c::noLeader)),
                         meter,
                         subjects);
         RaftLog log = RaftLog.start(runtime, settings, dependencies);

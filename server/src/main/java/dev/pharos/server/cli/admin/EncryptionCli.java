@@ -3,9 +3,9 @@ package dev.pharos.server.cli.admin;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.service.encryption.KeyFile;
@@ -230,6 +230,6 @@ public final class EncryptionCli {
                             + " is not in use; pharos encryption start changes to it");
         }
         format.result(json -> json.members(status));
-        return isUnderWay(status) || !trouble.isEmpty() ? CliMain.NEGATIVE : 0;
+        return isUnderWay(status) || !trouble.isEmpty() ? ExitCodes.NEGATIVE : 0;
     }
 }

@@ -1,9 +1,9 @@
 package dev.pharos.server.cli.admin;
 
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.service.account.AccountService;
@@ -168,7 +168,7 @@ public final class UserCli {
         Map<String, String> same = Map.of("search", "accurate", "username", name);
         if (node.pages(USERS, same, "pageItems").isEmpty()) {
             format.err().println("pharos: there is no user " + name);
-            return CliMain.NEGATIVE;
+            return ExitCodes.NEGATIVE;
         }
         expect(node, node.delete(USERS, Map.of("username", name)));
         if (format.json()) {

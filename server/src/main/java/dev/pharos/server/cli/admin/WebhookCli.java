@@ -1,9 +1,9 @@
 package dev.pharos.server.cli.admin;
 
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import java.io.BufferedReader;
@@ -184,7 +184,7 @@ public final class WebhookCli {
         if (node.object(PATH, Map.of()).objects("data").stream()
                 .noneMatch(one -> one.text("name", "").equals(name))) {
             format.err().println("pharos: there is no webhook " + name);
-            return CliMain.NEGATIVE;
+            return ExitCodes.NEGATIVE;
         }
         node.object(node.delete(PATH, Map.of("name", name)));
         return done(format, "removed", name);
@@ -209,7 +209,7 @@ public final class WebhookCli {
         } else {
             format.err().println("pharos: not delivered: " + result.text("failure", ""));
         }
-        return isDelivered ? 0 : CliMain.NEGATIVE;
+        return isDelivered ? 0 : ExitCodes.NEGATIVE;
     }
 
     private static int done(OutputFormat format, String verb, String name) {

@@ -3,9 +3,9 @@ package dev.pharos.server.cli.change;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.client.Edit;
 import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import java.io.IOException;
 import java.util.List;
@@ -71,7 +71,7 @@ public final class ApplyOptions {
                             + " review");
         }
         format.result(members);
-        return differs ? CliMain.NEGATIVE : 0;
+        return differs ? ExitCodes.NEGATIVE : 0;
     }
 
     /**

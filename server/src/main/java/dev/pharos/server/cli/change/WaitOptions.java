@@ -2,8 +2,8 @@ package dev.pharos.server.cli.change;
 
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import java.io.IOException;
 import java.time.Duration;
@@ -77,6 +77,6 @@ public final class WaitOptions {
                     result.delivery()
                             .ifPresent(one -> json.object("delivery", to -> to.members(one)));
                 });
-        return result.failure().isPresent() ? CliMain.NEGATIVE : 0;
+        return result.failure().isPresent() ? ExitCodes.NEGATIVE : 0;
     }
 }

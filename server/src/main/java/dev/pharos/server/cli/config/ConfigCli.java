@@ -1,12 +1,12 @@
 package dev.pharos.server.cli.config;
 
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.change.ConfigOptions;
 import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.cli.output.Words;
@@ -72,7 +72,7 @@ public final class ConfigCli {
         if (found.isEmpty()) {
             format.err().println("pharos: there is no configuration " + options);
             new GrayWarnings(target.ops()).of(options.key()).forEach(format::note);
-            return CliMain.NEGATIVE;
+            return ExitCodes.NEGATIVE;
         }
         if (format.json()) {
             format.out().println(found.get().json());

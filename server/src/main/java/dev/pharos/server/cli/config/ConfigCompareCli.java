@@ -1,9 +1,9 @@
 package dev.pharos.server.cli.config;
 
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.cli.output.Words;
@@ -80,6 +80,6 @@ final class ConfigCompareCli implements Callable<Integer> {
                                             Optional.ofNullable(diffs.get(Words.name(pair)))
                                                     .ifPresent(lines -> to.texts("lines", lines));
                                         }));
-        return pairs.isEmpty() ? 0 : CliMain.NEGATIVE;
+        return pairs.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
 }

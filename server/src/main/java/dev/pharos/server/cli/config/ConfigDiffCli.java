@@ -1,12 +1,12 @@
 package dev.pharos.server.cli.config;
 
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.change.ConfigOptions;
 import dev.pharos.server.cli.change.ContentFile;
 import dev.pharos.server.cli.change.LineDiff;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,7 +66,7 @@ final class ConfigDiffCli implements Callable<Integer> {
         } else {
             lines.forEach(format::line);
         }
-        return lines.isEmpty() ? 0 : CliMain.NEGATIVE;
+        return lines.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
 
     private String before(NodeClient node) throws IOException {

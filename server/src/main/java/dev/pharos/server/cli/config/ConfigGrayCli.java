@@ -4,7 +4,6 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.change.ConfigOptions;
 import dev.pharos.server.cli.change.ContentFile;
 import dev.pharos.server.cli.change.DeliveryWait;
@@ -16,6 +15,7 @@ import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.change.WaitOptions;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.config.ConfigTypes;
@@ -109,7 +109,7 @@ final class ConfigGrayCli implements Callable<Integer> {
                             + " has no such gray release ("
                             + (ends ? "see " + ops.command(words()) : "add a FILE to start one")
                             + ")");
-            return CliMain.NEGATIVE;
+            return ExitCodes.NEGATIVE;
         }
         if (gray.stops()) {
             stop(ops, form);
@@ -193,7 +193,7 @@ final class ConfigGrayCli implements Callable<Integer> {
                     options
                             + " has no gray release (FILE with --percent N or --address IP starts"
                             + " one)");
-            return CliMain.NEGATIVE;
+            return ExitCodes.NEGATIVE;
         }
         String published =
                 new StoredConfigs(ops).find(options.key()).map(ConfigContent::text).orElse("");

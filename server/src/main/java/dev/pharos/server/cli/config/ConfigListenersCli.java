@@ -3,12 +3,12 @@ package dev.pharos.server.cli.config;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.change.ConfigOptions;
 import dev.pharos.server.cli.change.DeliveryWait;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import java.io.IOException;
@@ -73,7 +73,7 @@ final class ConfigListenersCli implements Callable<Integer> {
         DeliveryWait.describe(delivery).forEach(format::line);
         format.result(
                 json -> json.members(delivery).objects("clients", listeners, JsonWriter::members));
-        return md5.isPresent() && DeliveryWait.isComplete(delivery) ? 0 : CliMain.NEGATIVE;
+        return md5.isPresent() && DeliveryWait.isComplete(delivery) ? 0 : ExitCodes.NEGATIVE;
     }
 
     private List<JsonObject> listeners(OpsClient ops) throws IOException {

@@ -3,13 +3,13 @@ package dev.pharos.server.cli.config;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.folder.ConfigFolder;
 import dev.pharos.server.cli.folder.FolderIndex;
 import dev.pharos.server.cli.folder.FolderPull;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.cli.output.Words;
@@ -137,7 +137,7 @@ final class ConfigPullCli implements Callable<Integer> {
                                 .texts("new", names(pull.missing()))
                                 .texts("different", names(pull.different()))
                                 .texts("stale", names(pull.stale())));
-        return writes ? 0 : CliMain.NEGATIVE;
+        return writes ? 0 : ExitCodes.NEGATIVE;
     }
 
     private void requireFit(ConfigFolder folder) throws IOException {

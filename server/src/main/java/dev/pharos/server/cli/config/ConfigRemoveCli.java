@@ -3,7 +3,6 @@ package dev.pharos.server.cli.config;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.change.ConfigOptions;
 import dev.pharos.server.cli.change.DeliveryWait;
 import dev.pharos.server.cli.change.GrayWarnings;
@@ -13,6 +12,7 @@ import dev.pharos.server.cli.change.WaitOptions;
 import dev.pharos.server.cli.client.Edit;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
@@ -56,7 +56,7 @@ final class ConfigRemoveCli implements Callable<Integer> {
         if (found.isEmpty()) {
             format.note("pharos: there is no configuration " + options);
             new GrayWarnings(ops).of(key).forEach(format::note);
-            return CliMain.NEGATIVE;
+            return ExitCodes.NEGATIVE;
         }
         List<Edit> edits = List.of(Edit.remove(key).basedOn(found.get().md5()));
         List<String> ending = new GrayWarnings(ops).ofRemovals(key.namespace(), Set.of(key));

@@ -3,8 +3,8 @@ package dev.pharos.server.cli.config;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
@@ -82,6 +82,6 @@ final class ConfigSearchCli implements Callable<Integer> {
         if (hits.isEmpty()) {
             format.note("pharos: no configuration that you may read has " + text);
         }
-        return hits.isEmpty() ? CliMain.NEGATIVE : 0;
+        return hits.isEmpty() ? ExitCodes.NEGATIVE : 0;
     }
 }

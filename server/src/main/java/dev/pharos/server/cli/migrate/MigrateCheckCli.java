@@ -6,7 +6,7 @@ import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.storage.DatabaseReport;
-import dev.pharos.server.storage.tables.DatabaseInspector;
+import dev.pharos.server.storage.factory.Databases;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -31,8 +31,7 @@ final class MigrateCheckCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, SettingException {
-        DatabaseReport report =
-                DatabaseInspector.inspect(StartCheck.database(options.check().loaded()));
+        DatabaseReport report = Databases.inspect(StartCheck.database(options.check().loaded()));
         if (format.json()) {
             printJson(report);
         } else {

@@ -1,8 +1,8 @@
 package dev.pharos.server.cli.migrate;
 
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.cli.output.TextTable;
@@ -64,9 +64,9 @@ public final class MigrateCli {
             print(format, report);
         }
         if (report.count(ImportResult.FAILED) > 0) {
-            return CliMain.FAILED;
+            return ExitCodes.FAILED;
         }
-        return report.count(ImportResult.KEPT) > 0 ? CliMain.NEGATIVE : 0;
+        return report.count(ImportResult.KEPT) > 0 ? ExitCodes.NEGATIVE : 0;
     }
 
     @Command(
@@ -110,7 +110,7 @@ public final class MigrateCli {
                                     + differences.size()
                                     + " differences");
         }
-        return differences.isEmpty() ? 0 : CliMain.NEGATIVE;
+        return differences.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
 
     private static void write(JsonWriter json, Difference one) {

@@ -3,10 +3,10 @@ package dev.pharos.server.cli.migrate;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.backup.PendingRestore;
 import dev.pharos.server.bootstrap.StartCheck;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.backup.OfflineDataFolder;
 import dev.pharos.server.cli.backup.OfflineNode;
 import dev.pharos.server.cli.options.StartOptions;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.folder.DataFolder;
@@ -64,7 +64,7 @@ final class MigrateMergeCli implements Callable<Integer> {
             return 0;
         } catch (ConflictException e) {
             print(e);
-            return CliMain.NEGATIVE;
+            return ExitCodes.NEGATIVE;
         }
     }
 

@@ -3,10 +3,10 @@ package dev.pharos.server.cli.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.DataFolderOption;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.folder.ClusterSecretFile;
@@ -100,7 +100,7 @@ public final class ClusterCli {
                             preview.number("members", 0), preview.number("majority", 0));
             mistakes.forEach(one -> format.out().println("mistake: " + LogText.escape(one)));
         }
-        return mistakes.isEmpty() ? 0 : CliMain.NEGATIVE;
+        return mistakes.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
 
     /** Ends the text with a comment, because the node takes an empty one for none. */

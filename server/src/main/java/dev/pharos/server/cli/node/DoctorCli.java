@@ -6,12 +6,12 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.FindingJson;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.client.GrpcProbe;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.StartOptions;
 import dev.pharos.server.cli.options.TargetNode;
 import dev.pharos.server.cli.options.TlsOptions;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.logging.LogText;
@@ -132,7 +132,7 @@ public final class DoctorCli implements Callable<Integer> {
         } else {
             findings.forEach(this::print);
         }
-        return findings.isEmpty() ? 0 : CliMain.NEGATIVE;
+        return findings.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
 
     private Report ofServer(String address) throws IOException, InterruptedException {

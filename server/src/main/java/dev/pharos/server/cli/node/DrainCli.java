@@ -1,9 +1,9 @@
 package dev.pharos.server.cli.node;
 
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import java.io.IOException;
 import java.time.Duration;
@@ -62,7 +62,7 @@ public final class DrainCli implements Callable<Integer> {
         }
         format.out().println(format.json() ? state.json() : describe(state));
         boolean isSafe = state.flag("drained", false) && state.text("warning", "").isEmpty();
-        return isSafe ? 0 : CliMain.NEGATIVE;
+        return isSafe ? 0 : ExitCodes.NEGATIVE;
     }
 
     private void awaitMajority(NodeClient node) throws IOException, InterruptedException {

@@ -2,8 +2,8 @@ package dev.pharos.server.cli.node;
 
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.bootstrap.StartCheck;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.options.StartOptions;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.cluster.seed.SeedList;
@@ -55,7 +55,7 @@ public final class SettingsCli implements Callable<Integer> {
                 format.print(json -> json.flag("starts", false).text("problem", e.getMessage()));
             }
             format.err().println("pharos: " + LogText.escape(String.valueOf(e.getMessage())));
-            return CliMain.NEGATIVE;
+            return ExitCodes.NEGATIVE;
         }
         if (format.json()) {
             format.print(json -> json(json, checked));

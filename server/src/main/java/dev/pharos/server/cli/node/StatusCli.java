@@ -3,9 +3,9 @@ package dev.pharos.server.cli.node;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import java.io.IOException;
@@ -92,7 +92,7 @@ public final class StatusCli implements Callable<Integer> {
             findings.forEach(finding -> format.out().println(findingLine(finding)));
         }
         boolean good = ready && (refused.isEmpty() || !durable);
-        return good ? 0 : CliMain.NEGATIVE;
+        return good ? 0 : ExitCodes.NEGATIVE;
     }
 
     /** Returns the table of the node; {@code members} has its first columns. */

@@ -4,7 +4,6 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.change.DeliveryWait;
 import dev.pharos.server.cli.change.GrayOptions;
 import dev.pharos.server.cli.change.GrayWarnings;
@@ -14,6 +13,7 @@ import dev.pharos.server.cli.change.WaitOptions;
 import dev.pharos.server.cli.client.Edit;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.cli.output.Words;
@@ -117,7 +117,7 @@ public final class RequestCli {
                             + " (see "
                             + ops.command("request list --all")
                             + ")");
-            return CliMain.NEGATIVE;
+            return ExitCodes.NEGATIVE;
         }
         new RequestText(ops, found.get()).detail().forEach(format::line);
         format.result(json -> json.members(found.get()));
@@ -372,7 +372,7 @@ public final class RequestCli {
                             + undoing.text("id", "")
                             + " has to be approved and published");
             report(ops, "created", undoing, format);
-            return CliMain.NEGATIVE;
+            return ExitCodes.NEGATIVE;
         }
         new RequestText(ops, undoing)
                 .outcome("rolled back request " + id + " with")

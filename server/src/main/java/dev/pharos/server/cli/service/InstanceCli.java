@@ -1,10 +1,10 @@
 package dev.pharos.server.cli.service;
 
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
@@ -93,7 +93,7 @@ abstract sealed class InstanceCli implements Callable<Integer> {
                             + " (see "
                             + ops.command("service find " + address)
                             + ")");
-            return CliMain.NEGATIVE;
+            return ExitCodes.NEGATIVE;
         }
         place.put("ip", parts.group(1));
         place.put("port", parts.group(2));
@@ -179,7 +179,7 @@ abstract sealed class InstanceCli implements Callable<Integer> {
                                 + " stays registered, because a gRPC client owns it. To stop calls"
                                 + " to it: "
                                 + command(ops, "disable"),
-                        CliMain.NEGATIVE);
+                        ExitCodes.NEGATIVE);
             }
             place.put("ephemeral", String.valueOf(isEphemeral));
             var _ = ops.node().object(ops.node().delete(INSTANCE, place));

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import java.io.IOException;
@@ -92,7 +92,7 @@ public final class ServiceCli {
         NodeClient.Response profile = node.find("/v1/ns/service", parameters);
         if (!profile.isSuccess()) {
             format.err().println("pharos: " + profile.body().strip());
-            return isMissing(node, parameters) ? CliMain.NEGATIVE : CliMain.FAILED;
+            return isMissing(node, parameters) ? ExitCodes.NEGATIVE : ExitCodes.FAILED;
         }
         List<JsonObject> hosts = new ArrayList<>();
         for (JsonObject cluster : Json.parse(profile.body()).objects("clusters")) {
@@ -240,7 +240,7 @@ public final class ServiceCli {
         List<JsonObject> gone = answer.objects("gone");
         List<String> silent = answer.texts("silentNodes");
         boolean isTruncated = Boolean.parseBoolean(answer.text("goneTruncated", ""));
-        int status = found.isEmpty() ? CliMain.NEGATIVE : 0;
+        int status = found.isEmpty() ? ExitCodes.NEGATIVE : 0;
         if (format.json()) {
             format.print(
                     json ->

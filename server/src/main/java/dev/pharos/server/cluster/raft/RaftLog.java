@@ -11,6 +11,7 @@ import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.membership.ConsensusGroup;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.DiskSpaceGuard.WatchedFolder;
+import dev.pharos.server.cluster.raft.member.ClusterAccess;
 import dev.pharos.server.cluster.raft.member.ElectionTimeout;
 import dev.pharos.server.cluster.raft.member.LeaderTerm;
 import dev.pharos.server.cluster.raft.member.LeaderTracker;
@@ -38,7 +39,6 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.MemberHealth;
-import dev.pharos.server.spi.cluster.PeerLink;
 import dev.pharos.server.spi.cluster.RaftControl;
 import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.log.BackupSource;
@@ -56,7 +56,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -112,7 +111,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
             CommitHandler handler,
             Optional<SnapshotSource> snapshotSource,
             BiFunction<Path, DiskSpaceListener, LogStorage> storage,
-            Optional<Cluster> cluster,
+            Optional<ClusterAccess> cluster,
             LogMeter meter,
             Subjects subjects) {
         /** Components of a log with the subjects of this release. */
@@ -120,18 +119,11 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                 CommitHandler handler,
                 Optional<SnapshotSource> snapshotSource,
                 BiFunction<Path, DiskSpaceListener, LogStorage> storage,
-                Optional<Cluster> cluster,
+                Optional<ClusterAccess> cluster,
                 LogMeter meter) {
             this(handler, snapshotSource, storage, cluster, meter, Subjects.STANDARD);
         }
     }
-
-    /**
-     * Access to the other nodes.
-     *
-     * @param noLeader returns the reason why there is no leader, while there is none
-     */
-    public record Cluster(PeerLink link, Supplier<NoLeaderReason> noLeader) {}
 
     /** Components that exist only in a cluster. */
     private record ClusterParts(
@@ -213,7 +205,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                                 writes));
     }
 
-    private ClusterParts createClusterParts(Cluster cluster) {
+    private ClusterParts createClusterParts(ClusterAccess cluster) {
         PeerRaftTransport transport = new PeerRaftTransport(runtime, cluster.link());
         Duration timeout = settings.member().electionTimeout();
         ElectionTimeout electionTimeout =
@@ -226,15 +218,15 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         leaderTracker.onChange(electionTimeout::onLeaderChange);
         leaderTracker.onMissed(electionTimeout::onMissedLeader);
         return new ClusterParts(
-                new ProposalForwarder(runtime, cluster.link(), this, subjects),
+                new ProposalForwarder(runtime, cluster.link(), this::proposeForwarded, subjects),
                 transport,
                 new RaftGroup(runtime, settings.member(), leaderTracker, transport, this),
                 new MajorityCheck(runtime, self, cluster.link(), transport, leaderTracker));
     }
 
     /** A node that is elected counts as the leader only when a majority has caught up with it. */
-    private Cluster withCatchUp(Cluster cluster) {
-        return new Cluster(
+    private ClusterAccess withCatchUp(ClusterAccess cluster) {
+        return new ClusterAccess(
                 cluster.link(),
                 () ->
                         member().flatMap(
@@ -490,7 +482,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /** Proposes an entry that another node has forwarded; refuses it while this disk is full. */
-    public void proposeForwarded(ByteBuffer entry, long term, Consumer<ProposalResult> done) {
+    private void proposeForwarded(ByteBuffer entry, long term, Consumer<ProposalResult> done) {
         diskGuard.checkSpace();
         Fault refusal = availability.refusal();
         if (refusal != null && availability.isFull()) {

@@ -8,8 +8,8 @@ import dev.pharos.server.storage.connection.ResultRow;
 import dev.pharos.server.storage.connection.Row;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.WriteBatch;
-import dev.pharos.server.storage.mysql.SqlFailures;
-import dev.pharos.server.storage.tables.Tables;
+import dev.pharos.server.storage.mysql.MysqlErrors;
+import dev.pharos.server.storage.mysql.MysqlSql;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
@@ -36,9 +36,6 @@ public final class ChangeLog {
     private static final int COPIED_HISTORY = 3;
 
     private static final int DELETED_AT_ONCE = 1_000;
-
-    /** Condition that the server is not set to read-only. New versions have words for numbers. */
-    private static final String IS_WRITABLE = "CONCAT(@@global.read_only) IN ('0', 'OFF')";
 
     /** Position in the log: the newest revision, and the operation that made it. */
     public record Position(long revision, Optional<UUID> operation) {}
@@ -87,8 +84,7 @@ public final class ChangeLog {
 
     /** Returns the oldest revision that the log still has; 0 if it is empty. */
     public long oldest(Session session) throws SQLException {
-        return session.query("SELECT MIN(revision) FROM pharos_change", row -> row.number(1))
-                .getFirst();
+        return session.number("SELECT MIN(revision) FROM pharos_change");
     }
 
     private static Observed observe(Session session, String revision) throws SQLException {
@@ -108,59 +104,44 @@ public final class ChangeLog {
 
     private static <T> T stateRow(List<T> found) throws SQLException {
         if (found.isEmpty()) {
-            throw SqlFailures.incomplete("its table pharos_state is empty");
+            throw MysqlErrors.incomplete("its table pharos_state is empty");
         }
         return found.getFirst();
     }
 
     /** Returns the revision of an operation, if it was committed. */
     public Optional<Long> find(Session session, UUID operation) throws SQLException {
-        return session
-                .query(
-                        "SELECT revision FROM pharos_change WHERE operation_id = ?",
-                        row -> row.number(1),
-                        (Object) bytes(operation))
-                .stream()
-                .findFirst();
+        return session.findNumber(
+                "SELECT revision FROM pharos_change WHERE operation_id = ?",
+                (Object) bytes(operation));
     }
 
     /** Returns whether the configurations of a data folder have been copied. */
     public boolean hasTakenOver(Session session) throws SQLException {
-        return hasMark(session, TAKEN_OVER);
+        return session.hasRows("SELECT id FROM pharos_state WHERE id = " + TAKEN_OVER);
     }
 
     public void rememberTakeOver(Session session) throws SQLException {
-        mark(session, TAKEN_OVER);
-    }
 
-    private static boolean hasMark(Session session, int id) throws SQLException {
-        return !session.query("SELECT id FROM pharos_state WHERE id = " + id, row -> row.number(1))
-                .isEmpty();
-    }
-
-    private static void mark(Session session, int id) throws SQLException {
         session.update(
-                "INSERT IGNORE INTO pharos_state (id, script, revision) VALUES (" + id + ", 0, 0)");
+                MysqlSql.insertIfAbsent("pharos_state (id, script, revision) VALUES (?, 0, 0)"),
+                TAKEN_OVER);
         session.commit();
     }
 
     /** Returns the last history row that was copied from a data folder; 0 if there is none. */
     public long copiedHistory(Session session) throws SQLException {
-        return session
-                .query(
-                        "SELECT revision FROM pharos_state WHERE id = " + COPIED_HISTORY,
-                        row -> row.number(1))
-                .stream()
-                .findFirst()
+        return session.findNumber("SELECT revision FROM pharos_state WHERE id = " + COPIED_HISTORY)
                 .orElse(0L);
     }
 
     /** Marks all history rows as copied from a data folder. */
     public void rememberCopiedHistory(WriteBatch batch) {
         batch.add(
-                "INSERT IGNORE INTO pharos_state (id, script, revision) SELECT "
-                        + COPIED_HISTORY
-                        + ", 0, MAX(nid) FROM his_config_info");
+                MysqlSql.insertIfAbsent(
+                        "pharos_state (id, script, revision) SELECT "
+                                + COPIED_HISTORY
+                                + ", 0, MAX(nid) FROM his_config_info"));
     }
 
     /** Locks the end of the log until the transaction ends. */
@@ -174,8 +155,10 @@ public final class ChangeLog {
         List<Session.Query> all = new ArrayList<>();
         all.add(
                 new Session.Query(
-                        "SELECT revision, UNIX_TIMESTAMP(), "
-                                + IS_WRITABLE
+                        "SELECT revision, "
+                                + MysqlSql.NOW_SECONDS
+                                + ", "
+                                + MysqlSql.IS_WRITABLE
                                 + " FROM pharos_state WHERE id = 1 FOR UPDATE",
                         List.of(),
                         row -> {
@@ -193,7 +176,7 @@ public final class ChangeLog {
      * @param written ids of the rows that it writes
      */
     public void append(
-            WriteBatch batch, UUID operation, ConfigCommand command, Tables.Written written) {
+            WriteBatch batch, UUID operation, ConfigCommand command, WrittenChange written) {
         batch.append(
                 "pharos_change",
                 new Row()
@@ -233,26 +216,15 @@ public final class ChangeLog {
                                 new WriteBatch.Statement(
                                         "UPDATE pharos_state SET revision = revision WHERE id = 1",
                                         List.of()),
-                                new WriteBatch.Statement("SELECT " + IS_WRITABLE, List.of())));
+                                new WriteBatch.Statement(
+                                        "SELECT " + MysqlSql.IS_WRITABLE, List.of())));
         requireWritable(isWritable.getFirst());
-    }
-
-    /** Fails: if the database is read-only. */
-    public static void requireWritable(Session session) throws SQLException {
-        if (!isWritable(session)) {
-            throw SqlFailures.readOnly();
-        }
-    }
-
-    /** Returns whether the server is not set to read-only. */
-    public static boolean isWritable(Session session) throws SQLException {
-        return session.query("SELECT " + IS_WRITABLE, row -> row.number(1)).getFirst() != 0;
     }
 
     /** An administrator could write to a replica, which its master would never hear of. */
     private static void requireWritable(long isWritable) throws SQLException {
         if (isWritable == 0) {
-            throw SqlFailures.readOnly();
+            throw MysqlErrors.readOnly();
         }
     }
 
@@ -282,9 +254,9 @@ public final class ChangeLog {
     /** Passes on all changes after a revision, in their order. */
     public void after(Session session, long revision, ChangeConsumer consumer) throws SQLException {
         session.each(
-                "SELECT revision, operation_id, config_id, history_id,"
-                        + " UNIX_TIMESTAMP(gmt_create), command FROM pharos_change"
-                        + " WHERE revision > ? ORDER BY revision",
+                "SELECT revision, operation_id, config_id, history_id, "
+                        + MysqlSql.seconds("gmt_create")
+                        + ", command FROM pharos_change WHERE revision > ? ORDER BY revision",
                 row ->
                         consumer.accept(
                                 new Change(
@@ -309,12 +281,13 @@ public final class ChangeLog {
 
     /** Deletes some old changes. Returns whether there may be more. */
     public boolean purge(Session session) throws SQLException {
+        String old =
+                "gmt_create < "
+                        + MysqlSql.hoursAgo(KEPT_HOURS)
+                        + " AND revision < ? ORDER BY revision";
         int count =
                 session.update(
-                        "DELETE FROM pharos_change WHERE gmt_create < NOW() - INTERVAL "
-                                + KEPT_HOURS
-                                + " HOUR AND revision < ? ORDER BY revision LIMIT "
-                                + DELETED_AT_ONCE,
+                        MysqlSql.deleteSome("pharos_change", old, DELETED_AT_ONCE),
                         end(session).revision());
         return count == DELETED_AT_ONCE;
     }

@@ -2,9 +2,11 @@ package dev.pharos.server.storage.changelog;
 
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.WriteBatch;
+import dev.pharos.server.storage.mysql.MysqlSql;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
@@ -22,6 +24,7 @@ public record DatabaseIdentity(long id, OptionalLong predecessor) {
     static final int ID_ROW = 4;
 
     private static final int PREDECESSOR_ROW = 5;
+    private static final String ROW = "pharos_state (id, script, revision) VALUES (?, 0, ?)";
 
     public static DatabaseIdentity read(Session session) throws SQLException {
         Map<Long, Long> rows = new HashMap<>();
@@ -36,10 +39,7 @@ public record DatabaseIdentity(long id, OptionalLong predecessor) {
 
     /** Gives the database an id, unless another node was faster. Commits. */
     public static void assign(Session session) throws SQLException {
-        session.update(
-                "INSERT IGNORE INTO pharos_state (id, script, revision) VALUES (?, 0, ?)",
-                ID_ROW,
-                randomId());
+        session.update(MysqlSql.insertIfAbsent(ROW), ID_ROW, randomId());
         session.commit();
     }
 
@@ -53,12 +53,10 @@ public record DatabaseIdentity(long id, OptionalLong predecessor) {
      * id stays, because nodes without data may follow it already.
      */
     public void succeed(WriteBatch batch, long knownId) {
-        String set =
-                "INSERT INTO pharos_state (id, script, revision) VALUES (?, 0, ?) ON DUPLICATE KEY"
-                        + " UPDATE revision = ?";
+        String set = "INSERT INTO " + ROW + MysqlSql.replacing(List.of("revision"));
         long next = id == NONE || id == knownId ? randomId() : id;
-        batch.add(set, ID_ROW, next, next);
-        batch.add(set, PREDECESSOR_ROW, knownId, knownId);
+        batch.add(set, ID_ROW, next);
+        batch.add(set, PREDECESSOR_ROW, knownId);
     }
 
     private static long randomId() {

@@ -3,7 +3,9 @@ package dev.pharos.server.storage.changelog;
 import dev.pharos.core.config.PublicationReceipt;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.WriteBatch;
+import dev.pharos.server.storage.mysql.MysqlSql;
 import java.sql.SQLException;
+import java.util.List;
 
 /** Row of {@code pharos_state} with the {@link PublicationReceipt}; earlier releases ignore it. */
 public final class ReceiptRow {
@@ -25,7 +27,8 @@ public final class ReceiptRow {
 
     public static void write(WriteBatch batch, PublicationReceipt receipt) {
         batch.add(
-                "REPLACE INTO pharos_state (id, revision, script) VALUES (?, ?, ?)",
+                "INSERT INTO pharos_state (id, revision, script) VALUES (?, ?, ?)"
+                        + MysqlSql.replacing(List.of("revision", "script")),
                 ID,
                 receipt.number(),
                 receipt.isApplied() ? 1 : 0);

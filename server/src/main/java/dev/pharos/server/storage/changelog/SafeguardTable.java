@@ -7,7 +7,8 @@ import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.spi.store.SafeguardStore;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
-import dev.pharos.server.storage.mysql.SqlFailures;
+import dev.pharos.server.storage.mysql.MysqlErrors;
+import dev.pharos.server.storage.mysql.MysqlSql;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -23,15 +24,6 @@ import java.util.function.Supplier;
  */
 public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refusal)
         implements SafeguardStore {
-
-    /**
-     * Rows have random ids and no other key, so a row that a node adds while a dump is loaded
-     * cannot make that dump fail.
-     */
-    private static final String CREATE =
-            "CREATE TABLE IF NOT EXISTS pharos_safeguard (id bigint NOT NULL PRIMARY KEY, kind"
-                    + " varchar(32) NOT NULL, namespace_id varchar(128) NOT NULL) ENGINE=InnoDB"
-                    + " CHARACTER SET utf8mb4 COLLATE utf8mb4_bin";
 
     private interface Work<T> {
         T run(Session session) throws SQLException;
@@ -63,9 +55,9 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
     public void add(Safeguard safeguard) {
         inSession(
                 session -> {
-                    ChangeLog.requireWritable(session);
+                    session.requireWritable();
                     if (!exists(session)) {
-                        session.update(CREATE);
+                        session.update(MysqlSql.CREATE_SAFEGUARD_TABLE);
                     }
                     return session.update(
                             "INSERT INTO pharos_safeguard (id, kind, namespace_id) VALUES (?, ?,"
@@ -80,7 +72,7 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
     public void remove(Safeguard safeguard) {
         inSession(
                 session -> {
-                    ChangeLog.requireWritable(session);
+                    session.requireWritable();
                     return exists(session)
                             ? session.update(
                                     "DELETE FROM pharos_safeguard WHERE kind = ? AND namespace_id ="
@@ -92,11 +84,10 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
     }
 
     private static boolean exists(Session session) throws SQLException {
-        return !session.query(
-                        "SELECT 1 FROM information_schema.tables WHERE table_schema = DATABASE()"
-                                + " AND table_name = 'pharos_safeguard'",
-                        row -> row.number(1))
-                .isEmpty();
+        return session.hasRows(
+                "SELECT 1 FROM information_schema.tables WHERE "
+                        + MysqlSql.IN_THIS_SCHEMA
+                        + " AND table_name = 'pharos_safeguard'");
     }
 
     private <T> T inSession(Work<T> work) {
@@ -104,20 +95,20 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
         if (refused.isPresent()) {
             throw new FaultException(refused.get());
         }
-        try (Session session = connector.open(() -> {})) {
+        try (Session session = connector.open()) {
             T result = work.run(session);
             session.commit();
             return result;
         } catch (SQLException e) {
             throw new FaultException(
-                    SqlFailures.isDenied(e)
+                    MysqlErrors.isDenied(e)
                             ? new Fault.Denied(
-                                    "use", "the table pharos_safeguard: " + SqlFailures.message(e))
+                                    "use", "the table pharos_safeguard: " + MysqlErrors.message(e))
                             : new Fault.Unavailable(
                                     "the database "
                                             + connector.place()
                                             + " failed: "
-                                            + SqlFailures.message(e),
+                                            + MysqlErrors.message(e),
                                     "try again when it works"));
         }
     }

@@ -2,7 +2,8 @@ package dev.pharos.server.storage.changelog;
 
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.mysql.SqlFailures;
+import dev.pharos.server.storage.mysql.MysqlErrors;
+import dev.pharos.server.storage.mysql.MysqlSql;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
@@ -19,26 +20,10 @@ public final class SchemaMigrations {
     private static final List<List<String>> SCRIPTS =
             List.of(
                     List.of(
-                            """
-                            CREATE TABLE IF NOT EXISTS pharos_change (
-                              revision bigint NOT NULL PRIMARY KEY,
-                              operation_id binary(16) NOT NULL,
-                              config_id bigint NOT NULL,
-                              history_id bigint NOT NULL,
-                              gmt_create datetime NOT NULL,
-                              command longblob NOT NULL,
-                              UNIQUE KEY uk_operation (operation_id)
-                            ) ENGINE=InnoDB\
-                            """,
-                            """
-                            CREATE TABLE IF NOT EXISTS pharos_state (
-                              id tinyint NOT NULL PRIMARY KEY,
-                              script int NOT NULL,
-                              revision bigint NOT NULL
-                            ) ENGINE=InnoDB\
-                            """,
-                            "INSERT IGNORE INTO pharos_state (id, script, revision)"
-                                    + " VALUES (1, 1, 0)"));
+                            MysqlSql.CREATE_CHANGE_TABLE,
+                            MysqlSql.CREATE_STATE_TABLE,
+                            MysqlSql.insertIfAbsent(
+                                    "pharos_state (id, script, revision) VALUES (1, 1, 0)")));
 
     private SchemaMigrations() {}
 
@@ -52,10 +37,8 @@ public final class SchemaMigrations {
         if (script(session, columns) >= SCRIPTS.size()) {
             return;
         }
-        ChangeLog.requireWritable(session);
-        long locked =
-                session.query("SELECT GET_LOCK(?, ?)", row -> row.number(1), LOCK, LOCK_SECONDS)
-                        .getFirst();
+        session.requireWritable();
+        long locked = session.number(MysqlSql.LOCK, LOCK, LOCK_SECONDS);
         if (locked != 1) {
             throw new SQLException("another node is changing the tables");
         }
@@ -65,7 +48,7 @@ public final class SchemaMigrations {
                 run(session, next);
             }
         } finally {
-            session.query("SELECT RELEASE_LOCK(?)", row -> row.number(1), LOCK);
+            session.number(MysqlSql.UNLOCK, LOCK);
         }
     }
 
@@ -99,14 +82,14 @@ public final class SchemaMigrations {
             session.update("UPDATE pharos_state SET script = ? WHERE id = 1", script + 1);
             session.commit();
         } catch (SQLException e) {
-            if (!SqlFailures.isDenied(e)) {
+            if (!MysqlErrors.isDenied(e)) {
                 throw e;
             }
             throw new IOException(
                     "the account may not create tables in the database: "
-                            + SqlFailures.message(e)
-                            + " (expected: an administrator runs these statements there, then"
-                            + " start again)\n\n"
+                            + MysqlErrors.message(e)
+                            + " (expected: an administrator runs these statements there, then start"
+                            + " again)\n\n"
                             + String.join(";\n\n", SCRIPTS.get(script))
                             + ";\n",
                     e);

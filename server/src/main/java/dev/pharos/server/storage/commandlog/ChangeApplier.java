@@ -6,6 +6,7 @@ import dev.pharos.core.config.ConfigState;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CommitHandler;
 import dev.pharos.server.spi.store.ClusterStore;
+import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.LocalCopy;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.changelog.DatabaseIdentity;
@@ -39,7 +40,7 @@ public final class ChangeApplier {
 
     private static final long BATCH_BYTES_MAX = 12 << 20;
 
-    private final MysqlLog.Dependencies dependencies;
+    private final DatabaseStore.Dependencies dependencies;
     private final ChangeLog changes;
     private final LostChangesReport lostChanges;
     private final ReloadGuard guard;
@@ -67,7 +68,7 @@ public final class ChangeApplier {
 
     ChangeApplier(
             NodeRuntime runtime,
-            MysqlLog.Dependencies dependencies,
+            DatabaseStore.Dependencies dependencies,
             ChangeLog changes,
             ReloadGuard guard) {
         this.runtime = runtime;

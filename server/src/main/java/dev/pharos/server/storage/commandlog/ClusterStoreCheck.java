@@ -92,7 +92,7 @@ final class ClusterStoreCheck {
             // A read-only server is accepted even if it lacks the change. It may be a replica that
             // is behind, and this node cannot write anything wrong into it.
             return (here.revision() >= position.revision() && !isOtherChange)
-                    || !ChangeLog.isWritable(session);
+                    || !session.isWritable();
         } finally {
             session.rollback();
         }

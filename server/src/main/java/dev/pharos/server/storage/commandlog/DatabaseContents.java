@@ -19,7 +19,8 @@ import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.connection.WriteBatch;
-import dev.pharos.server.storage.mysql.SqlFailures;
+import dev.pharos.server.storage.mysql.MysqlErrors;
+import dev.pharos.server.storage.mysql.MysqlSql;
 import dev.pharos.server.storage.tables.ContentTable;
 import java.sql.SQLException;
 import java.util.function.BiConsumer;
@@ -29,7 +30,8 @@ import java.util.function.BiConsumer;
  * command, which all nodes follow; the history and the change log beside it, to keep the lock
  * short.
  */
-record DatabaseContents(MysqlLog log, Connector connector, ChangeLog changes, LocalCopyWriter copy)
+record DatabaseContents(
+        DatabaseLog log, Connector connector, ChangeLog changes, LocalCopyWriter copy)
         implements ContentStore {
     private interface Work {
         void in(Session session) throws SQLException;
@@ -115,20 +117,14 @@ record DatabaseContents(MysqlLog log, Connector connector, ChangeLog changes, Lo
         }
     }
 
-    /** Reads with SHOW, because later versions of MySQL may drop the variable. */
-    private static boolean logsStatements(Session session) throws SQLException {
-        return session.query("SHOW VARIABLES LIKE 'binlog_format'", row -> row.text(2))
-                .contains("STATEMENT");
-    }
-
     private void run(Work work) {
-        try (Session session = connector.open(() -> {})) {
+        try (Session session = connector.open()) {
             // Without locks on the gaps between rows, so that new history can be written meanwhile.
             // InnoDB refuses writes under READ COMMITTED if binlog_format is STATEMENT.
-            if (!logsStatements(session)) {
-                session.update("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
+            if (!session.query(MysqlSql.BINLOG_FORMAT, row -> row.text(2)).contains("STATEMENT")) {
+                session.update(MysqlSql.READ_COMMITTED);
             }
-            session.update("SET SESSION wait_timeout = 60");
+            session.update(MysqlSql.ALLOW_IDLING);
             session.commit();
             work.in(session);
         } catch (SQLException e) {
@@ -137,7 +133,7 @@ record DatabaseContents(MysqlLog log, Connector connector, ChangeLog changes, Lo
                             "the database "
                                     + connector.place()
                                     + " refuses: "
-                                    + SqlFailures.message(e),
+                                    + MysqlErrors.message(e),
                             "Pharos tries again by itself"));
         }
     }

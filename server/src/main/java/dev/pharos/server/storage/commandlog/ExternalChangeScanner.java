@@ -6,6 +6,7 @@ import dev.pharos.server.spi.store.ConfigReplica;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.mysql.MysqlSql;
 import dev.pharos.server.storage.tables.TableComparison;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -45,7 +46,7 @@ final class ExternalChangeScanner implements AutoCloseable {
 
     private final NodeRuntime runtime;
     private final Connector connector;
-    private final MysqlLog log;
+    private final DatabaseLog log;
     private final ConfigReplica replica;
     private final ChangeLog changes;
     private volatile Optional<Session> session = Optional.empty();
@@ -62,7 +63,7 @@ final class ExternalChangeScanner implements AutoCloseable {
     ExternalChangeScanner(
             NodeRuntime runtime,
             Connector connector,
-            MysqlLog log,
+            DatabaseLog log,
             ConfigReplica replica,
             ChangeLog changes) {
         this.runtime = runtime;
@@ -117,16 +118,10 @@ final class ExternalChangeScanner implements AutoCloseable {
         }
         end(); // a former master may lack changes
         isSessionOutdated = false;
-        Session next = connector.open(() -> {});
+        Session next = connector.open();
         session = Optional.of(next);
-        next.update("SET SESSION wait_timeout = 60");
-        boolean isFirst =
-                next.query(
-                                        "SELECT GET_LOCK(LEFT(CONCAT(?, DATABASE()), 60), 0)",
-                                        row -> row.number(1),
-                                        LOCK)
-                                .getFirst()
-                        == 1;
+        next.update(MysqlSql.ALLOW_IDLING);
+        boolean isFirst = next.tryLock(LOCK);
         if (!isFirst) {
             end();
         }
@@ -180,7 +175,7 @@ final class ExternalChangeScanner implements AutoCloseable {
         Set<Object> subjects = new HashSet<>();
         List<Long> revisions = new ArrayList<>();
         if (last > first) {
-            try (Session later = connector.open(() -> {})) {
+            try (Session later = connector.open()) {
                 changes.after(
                         later,
                         first,

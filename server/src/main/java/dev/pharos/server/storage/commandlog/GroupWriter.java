@@ -8,8 +8,9 @@ import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.storage.changelog.ChangeLog;
+import dev.pharos.server.storage.changelog.WrittenChange;
 import dev.pharos.server.storage.connection.Session;
-import dev.pharos.server.storage.mysql.SqlFailures;
+import dev.pharos.server.storage.mysql.MysqlErrors;
 import dev.pharos.server.storage.tables.FormalTable;
 import dev.pharos.server.storage.tables.Tables;
 import java.sql.SQLException;
@@ -47,7 +48,7 @@ final class GroupWriter {
     private boolean isSent;
 
     /** Row of the change log, valid once the transaction is committed. */
-    private record Logged(UUID operation, ConfigCommand command, Tables.Written written) {}
+    private record Logged(UUID operation, ConfigCommand command, WrittenChange written) {}
 
     /** Result of a submission: its rows of the change log, or none and the outcome. */
     private record Result(Submission submission, List<Logged> rows, ConfigOutcome outcome) {}
@@ -155,8 +156,8 @@ final class GroupWriter {
                 transact(session, group);
                 return;
             } catch (SQLException e) {
-                boolean isOfRow = SqlFailures.isOfRow(e);
-                if (!isOfRow && (!SqlFailures.isConflict(e) || attempt == ATTEMPTS_MAX)) {
+                boolean isOfRow = MysqlErrors.isOfRow(e);
+                if (!isOfRow && (!MysqlErrors.isConflict(e) || attempt == ATTEMPTS_MAX)) {
                     throw e;
                 }
                 session.rollback();
@@ -181,7 +182,7 @@ final class GroupWriter {
                 one.command() instanceof ChangeSet set
                         ? "of " + ConfigKey.brief(set.keys())
                         : one.subjects().stream().findFirst().map(Object::toString).orElse(""),
-                "the database refuses it: " + SqlFailures.message(e));
+                "the database refuses it: " + MysqlErrors.message(e));
     }
 
     private void transact(Session session, List<Submission> group) throws SQLException {
@@ -234,7 +235,7 @@ final class GroupWriter {
     private void requireFilled(Session session) throws SQLException {
         if (Tables.isEmpty(session, FormalTable.NAME)
                 && applier.served().views().stream().anyMatch(view -> view.formal().isPresent())) {
-            throw SqlFailures.incomplete("its table config_info has been emptied");
+            throw MysqlErrors.incomplete("its table config_info has been emptied");
         }
     }
 
@@ -274,7 +275,7 @@ final class GroupWriter {
         List<Logged> rows = new ArrayList<>();
         ConfigOutcome outcome = new ConfigOutcome.Done(revision - 1);
         for (ConfigCommand command : commands) {
-            Tables.Written written =
+            WrittenChange written =
                     applier.tables().write(to, command.at(nowMillis), revision + rows.size());
             outcome = written.outcome();
             if (!written.isRefused()) {

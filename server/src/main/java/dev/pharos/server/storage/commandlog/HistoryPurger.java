@@ -5,7 +5,7 @@ import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.mysql.SqlFailures;
+import dev.pharos.server.storage.mysql.MysqlErrors;
 import dev.pharos.server.storage.tables.HistoryTable;
 import java.sql.SQLException;
 import org.slf4j.Logger;
@@ -34,12 +34,12 @@ final class HistoryPurger implements AutoCloseable {
 
     void purge(PurgeHistory command) {
         long ageMillis = command.atMillis() - command.beforeMillis();
-        try (Session session = connector.open(() -> {})) {
+        try (Session session = connector.open()) {
             HistoryTable history = new HistoryTable(TableColumns.read(session));
             repeat(session, () -> history.purge(session, ageMillis));
             repeat(session, () -> changes.purge(session));
         } catch (SQLException e) {
-            LOG.warn("old history stays in the database: {}", SqlFailures.message(e));
+            LOG.warn("old history stays in the database: {}", MysqlErrors.message(e));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.pharos.server.storage.commandlog;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.mysql.MysqlSql;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,13 +28,10 @@ final class SwitchOverWatch implements AutoCloseable {
     private volatile boolean closed;
 
     private record Server(String name, boolean isWritable) {
-        /** Readers of Aurora set {@code innodb_read_only} instead of {@code read_only}. */
         static Server of(Session session) throws SQLException {
-            String sql =
-                    "SELECT CONCAT_WS(' ', @@server_id, @@hostname, @@port),"
-                            + " CONCAT(@@global.read_only, @@global.innodb_read_only)"
-                            + " IN ('00', 'OFF0', 'OFFOFF')";
-            return session.query(sql, row -> new Server(row.text(1), row.number(2) != 0))
+            return session.query(
+                            MysqlSql.DESCRIBE_SERVER,
+                            row -> new Server(row.text(1), row.number(2) != 0))
                     .getFirst();
         }
     }
@@ -74,7 +72,7 @@ final class SwitchOverWatch implements AutoCloseable {
     }
 
     private void check(Server before) {
-        try (Session session = connector.open(() -> {})) {
+        try (Session session = connector.open()) {
             Server now = Server.of(session);
             if (now.isWritable() && !now.equals(before)) {
                 hasSwitched = true;

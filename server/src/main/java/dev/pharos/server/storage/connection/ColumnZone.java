@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.connection;
 
+import dev.pharos.server.storage.mysql.MysqlSql;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -23,9 +24,7 @@ public record ColumnZone(Optional<ZoneId> zone) {
 
     /** Returns the expression that selects a column for {@link #millis}. */
     public String select(String column) {
-        return zone.isEmpty()
-                ? "UNIX_TIMESTAMP(" + column + ")"
-                : "TIMESTAMPDIFF(SECOND, '1970-01-01', " + column + ")";
+        return zone.isEmpty() ? MysqlSql.seconds(column) : MysqlSql.secondsInUtc(column);
     }
 
     /** Returns a selected time; 0 if there is none. Unit: milliseconds since 1970. */
@@ -42,7 +41,7 @@ public record ColumnZone(Optional<ZoneId> zone) {
 
     /** Returns the expression that stands for a time, whose parameter is {@link #value}. */
     public String place() {
-        return zone.isEmpty() ? "FROM_UNIXTIME(?)" : "?";
+        return zone.isEmpty() ? MysqlSql.TIME_OF_SECONDS : "?";
     }
 
     public Object value(long millis) {

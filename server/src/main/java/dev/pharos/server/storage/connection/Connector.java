@@ -2,8 +2,9 @@ package dev.pharos.server.storage.connection;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.spi.store.ClusterStore;
-import dev.pharos.server.storage.MysqlSettings;
-import dev.pharos.server.storage.mysql.DatabaseAddress;
+import dev.pharos.server.storage.StorageSettings;
+import dev.pharos.server.storage.mysql.MysqlAddress;
+import dev.pharos.server.storage.mysql.MysqlSql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -14,26 +15,23 @@ import java.util.Optional;
  * failure. Thread: any; blocks.
  */
 public final class Connector {
-    /**
-     * A text that does not fit is an error instead of being cut. A lock that a frozen node holds is
-     * released soon, because the database closes its connection.
-     */
-    private static final String SESSION =
-            "SET SESSION sql_mode = 'STRICT_TRANS_TABLES,NO_ENGINE_SUBSTITUTION',"
-                    + " innodb_lock_wait_timeout = 2, lock_wait_timeout = 2, wait_timeout = 5";
 
-    private final List<DatabaseAddress> addresses;
+    private final List<MysqlAddress> addresses;
     private final ClusterStore cluster;
     private volatile int current;
 
-    public Connector(List<MysqlSettings.Database> databases) {
+    public Connector(List<StorageSettings.Database> databases) {
         this(databases, ClusterStore.STANDALONE);
     }
 
     /** Creates a connector that refuses to connect unless the database is the cluster's store. */
-    public Connector(List<MysqlSettings.Database> databases, ClusterStore cluster) {
+    public Connector(List<StorageSettings.Database> databases, ClusterStore cluster) {
         this.cluster = cluster;
-        this.addresses = databases.stream().map(DatabaseAddress::new).toList();
+        this.addresses = databases.stream().map(MysqlAddress::new).toList();
+    }
+
+    public Session open() throws SQLException {
+        return open(() -> {});
     }
 
     /** Opens a connection with a transaction, which calls {@code progress} after each answer. */
@@ -42,13 +40,13 @@ public final class Connector {
         if (refusal.isPresent()) {
             throw new ReloadRefusedException(refusal.get().message(), refusal.get().remedy());
         }
-        DatabaseAddress address = addresses.get(current);
+        MysqlAddress address = addresses.get(current);
         Connection connection = address.connect();
-        Session session = new Session(connection, address.zone(), progress);
+        Session session = new Session(connection, new ColumnZone(address.zone()), progress);
         try {
             connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
             connection.setAutoCommit(false);
-            session.update(SESSION);
+            session.update(MysqlSql.SET_UP_SESSION);
         } catch (SQLException e) {
             session.close();
             throw e;

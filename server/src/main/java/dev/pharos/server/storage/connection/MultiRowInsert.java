@@ -32,13 +32,6 @@ final class MultiRowInsert {
         return "INSERT INTO " + table + " (" + String.join(", ", row.values().keySet()) + ")";
     }
 
-    /** Returns the end of a statement that changes these columns of rows that exist. */
-    static String replacing(Row row) {
-        StringJoiner changes = new StringJoiner(", ", " ON DUPLICATE KEY UPDATE ", "");
-        row.values().keySet().forEach(column -> changes.add(column + " = VALUES(" + column + ")"));
-        return changes.toString();
-    }
-
     void add(Row row) {
         rows.add(row);
     }

@@ -2,8 +2,8 @@ package dev.pharos.server.storage.connection;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.util.PropertyElf;
-import dev.pharos.server.storage.MysqlSettings;
-import dev.pharos.server.storage.mysql.DatabaseAddress;
+import dev.pharos.server.storage.StorageSettings;
+import dev.pharos.server.storage.mysql.MysqlAddress;
 import dev.pharos.server.storage.mysql.PooledDataSource;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public final class PoolSettings {
      * Returns the settings of the pool for one address. Fails: {@code IllegalArgumentException} if
      * the value of a property is invalid.
      */
-    public static HikariConfig of(MysqlSettings settings, MysqlSettings.Database database) {
+    public static HikariConfig of(StorageSettings settings, StorageSettings.Database database) {
         Properties properties = new Properties();
         properties.setProperty("connectionTimeout", TIMEOUT_MILLIS);
         properties.setProperty("maximumPoolSize", SIZE);
@@ -37,7 +37,7 @@ public final class PoolSettings {
                                 property(written)
                                         .ifPresent(name -> properties.setProperty(name, value)));
         GIVEN.forEach(properties::remove);
-        DatabaseAddress address = new DatabaseAddress(database);
+        MysqlAddress address = new MysqlAddress(database);
         try {
             HikariConfig config = new HikariConfig(properties);
             config.setDataSource(new PooledDataSource(address));
@@ -48,7 +48,7 @@ public final class PoolSettings {
     }
 
     /** Returns the names that the pool does not know. Nacos ignores them too. */
-    public static List<String> unknown(MysqlSettings settings) {
+    public static List<String> unknown(StorageSettings settings) {
         return settings.pool().keySet().stream()
                 .filter(name -> property(name).isEmpty())
                 .sorted()

@@ -1,5 +1,7 @@
 package dev.pharos.server.storage.connection;
 
+import dev.pharos.server.storage.mysql.MysqlSql;
+
 /**
  * Id of a row. The database gives one to a new row, so it is known only after the commit; until
  * then other statements refer to it by an expression.
@@ -7,8 +9,6 @@ package dev.pharos.server.storage.connection;
  * <p>Rows that one statement adds have ids at the same distance.
  */
 public final class RowId {
-    /** Expression for the distance between two ids, which is not 1 with several masters. */
-    static final String STEP = "@@auto_increment_increment";
 
     private boolean isKnown;
     private long value;
@@ -48,7 +48,7 @@ public final class RowId {
         if (first.isEmpty()) {
             throw new IllegalStateException("the row is written later");
         }
-        return place == 0 ? first : first + " + " + place + " * " + STEP;
+        return place == 0 ? first : first + " + " + place + " * " + MysqlSql.ID_STEP;
     }
 
     /** Sets the id, given the first one of the statement. */

@@ -1,5 +1,7 @@
 package dev.pharos.server.storage.connection;
 
+import dev.pharos.server.storage.mysql.MysqlErrors;
+import dev.pharos.server.storage.mysql.MysqlSql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -8,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -148,7 +151,7 @@ public final class Session implements AutoCloseable {
     /** Returns the size of the largest statement that the database accepts. Unit: bytes. */
     long packetMax() throws SQLException {
         if (packetMax == 0) {
-            packetMax = query("SELECT @@max_allowed_packet", row -> row.number(1)).getFirst();
+            packetMax = number(MysqlSql.PACKET_MAX);
         }
         return packetMax;
     }
@@ -181,6 +184,43 @@ public final class Session implements AutoCloseable {
             } else {
                 statement.setObject(place++, value);
             }
+        }
+    }
+
+    /** Returns the first number in the first row of a query; empty if there is no row. */
+    public Optional<Long> findNumber(String sql, @Nullable Object... values) throws SQLException {
+        return query(sql, row -> row.number(1), values).stream().findFirst();
+    }
+
+    /** Returns the first number of a query that always has a row. */
+    public long number(String sql, @Nullable Object... values) throws SQLException {
+        return findNumber(sql, values).orElseThrow();
+    }
+
+    public boolean hasRows(String sql) throws SQLException {
+        return findNumber(sql).isPresent();
+    }
+
+    /**
+     * Takes a named lock of this database until the session ends. Returns false if another session
+     * has it.
+     */
+    public boolean tryLock(String name) throws SQLException {
+        return number(MysqlSql.TRY_LOCK, name) == 1;
+    }
+
+    /** Returns whether the server is not set to read-only. */
+    public boolean isWritable() throws SQLException {
+        return number("SELECT " + MysqlSql.IS_WRITABLE) != 0;
+    }
+
+    /**
+     * Fails if the server is read-only. An administrator could still write there, but the master
+     * would never get that change.
+     */
+    public void requireWritable() throws SQLException {
+        if (!isWritable()) {
+            throw MysqlErrors.readOnly();
         }
     }
 }

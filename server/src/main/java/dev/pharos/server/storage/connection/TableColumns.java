@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.connection;
 
+import dev.pharos.server.storage.mysql.MysqlSql;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +35,8 @@ public final class TableColumns {
         List<Column> columns =
                 session.query(
                         "SELECT table_name, column_name, character_maximum_length FROM"
-                                + " information_schema.columns WHERE table_schema = DATABASE()",
+                                + " information_schema.columns WHERE "
+                                + MysqlSql.IN_THIS_SCHEMA,
                         row ->
                                 new Column(
                                         row.text(1).toLowerCase(Locale.ROOT),

@@ -1,7 +1,8 @@
 package dev.pharos.server.storage.connection;
 
 import dev.pharos.core.memory.MemorySize;
-import dev.pharos.server.storage.mysql.SqlFailures;
+import dev.pharos.server.storage.mysql.MysqlErrors;
+import dev.pharos.server.storage.mysql.MysqlSql;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -78,7 +79,8 @@ public final class WriteBatch {
      */
     public void change(String table, Row key, Row row) {
         Row whole = key.and(row);
-        of(changed, MultiRowInsert.head(table, whole), MultiRowInsert.replacing(row)).add(whole);
+        of(changed, MultiRowInsert.head(table, whole), MysqlSql.replacing(row.values().keySet()))
+                .add(whole);
     }
 
     private static MultiRowInsert of(Map<String, MultiRowInsert> all, String head, String tail) {
@@ -91,7 +93,7 @@ public final class WriteBatch {
         List<Statement> all = all(session.packetMax() / PACKET_PART, given);
         all.add(new Statement("COMMIT", List.of()));
         if (!given.isEmpty()) {
-            StringJoiner firsts = new StringJoiner(", ", "SELECT " + RowId.STEP + ", ", "");
+            StringJoiner firsts = new StringJoiner(", ", "SELECT " + MysqlSql.ID_STEP + ", ", "");
             given.forEach(one -> firsts.add(one.first()));
             all.add(new Statement(firsts.toString(), List.of()));
         }
@@ -125,8 +127,8 @@ public final class WriteBatch {
         for (MultiRowInsert.Part part : parts) {
             all.add(part.statement());
             // Each later statement that adds rows with ids replaces the last id.
-            String first = "@first" + given.size();
-            all.add(new Statement("SET " + first + " = LAST_INSERT_ID()", List.of()));
+            String first = MysqlSql.idVariable(given.size());
+            all.add(new Statement("SET " + first + " = " + MysqlSql.LAST_ID, List.of()));
             given.add(new GivenIds(first, part.ids()));
             for (int i = 0; i < part.ids().size(); i++) {
                 part.ids().get(i).locate(first, i);
@@ -144,7 +146,7 @@ public final class WriteBatch {
         for (Statement statement : all) {
             long its = statement.bytes();
             if (its > session.packetMax()) {
-                throw SqlFailures.tooLarge(
+                throw MysqlErrors.tooLarge(
                         "the statement has "
                                 + its
                                 + " bytes, and max_allowed_packet of the database is "

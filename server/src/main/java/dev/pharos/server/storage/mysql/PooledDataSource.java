@@ -6,9 +6,9 @@ import org.mariadb.jdbc.MariaDbDataSource;
 
 /** Source of the connections in a pool, opened in the same way as all others. */
 public final class PooledDataSource extends MariaDbDataSource {
-    private final DatabaseAddress address;
+    private final MysqlAddress address;
 
-    public PooledDataSource(DatabaseAddress address) {
+    public PooledDataSource(MysqlAddress address) {
         this.address = address;
     }
 

@@ -8,6 +8,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.WriteBatch;
+import dev.pharos.server.storage.mysql.MysqlSql;
 import dev.pharos.server.storage.tables.PublicTenant;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -24,6 +25,9 @@ import java.util.Map;
 record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) {
     private static final int SENT_AT_ONCE = 100;
 
+    private static final String SET_TIMES =
+            "UPDATE config_info SET gmt_create = %1$s, gmt_modified = %1$s"
+                    .formatted(MysqlSql.TIME_OF_SECONDS);
     private static final String WHERE =
             " WHERE data_id = ? AND group_id = ? AND tenant_id = ? AND md5 = ?";
 
@@ -63,9 +67,7 @@ record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) 
         Configuration original = originals.get(key);
         if (original != null && publish.gray().isEmpty()) {
             batch.add(
-                    "UPDATE config_info SET gmt_create = FROM_UNIXTIME(?), gmt_modified ="
-                            + " FROM_UNIXTIME(?)"
-                            + WHERE,
+                    SET_TIMES + WHERE,
                     original.created().atMillis() / 1000,
                     original.modified().atMillis() / 1000,
                     key.dataId(),

@@ -17,7 +17,7 @@ import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.storage.ConflictException;
 import dev.pharos.server.storage.ConflictException.Conflict;
 import dev.pharos.server.storage.ConflictPolicy;
-import dev.pharos.server.storage.commandlog.MysqlLog;
+import dev.pharos.server.storage.DatabaseStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -125,7 +125,7 @@ record DataFolderConfigs(
     }
 
     /** Writes the changes. */
-    static void append(MysqlLog log, List<ConfigCommand> commands) throws IOException {
+    static void append(DatabaseStore log, List<ConfigCommand> commands) throws IOException {
         for (int from = 0; from < commands.size(); from += AT_ONCE) {
             int to = Math.min(from + AT_ONCE, commands.size());
             appendGroup(log, commands.subList(from, to));
@@ -241,7 +241,8 @@ record DataFolderConfigs(
     }
 
     /** Repeats commands that fail, because a busy database may not answer in time at first. */
-    private static void appendGroup(MysqlLog log, List<ConfigCommand> commands) throws IOException {
+    private static void appendGroup(DatabaseStore log, List<ConfigCommand> commands)
+            throws IOException {
         List<ConfigCommand> left = commands;
         for (int attempt = 1; !left.isEmpty(); attempt++) {
             List<CompletableFuture<ConfigOutcome>> replies =

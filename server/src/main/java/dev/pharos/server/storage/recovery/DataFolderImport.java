@@ -5,11 +5,11 @@ import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.server.spi.store.ConfigReplica;
 import dev.pharos.server.storage.ConflictPolicy;
+import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.changelog.ChangeLog;
-import dev.pharos.server.storage.commandlog.MysqlLog;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
-import dev.pharos.server.storage.mysql.SqlFailures;
+import dev.pharos.server.storage.mysql.MysqlErrors;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
@@ -32,12 +32,13 @@ public record DataFolderImport(
      * @param replica state of the database
      * @throws IOException with one line that says what an operator must do
      */
-    public void copyTo(MysqlLog log, Connector connector, ConfigReplica replica, ChangeLog changes)
+    public void copyTo(
+            DatabaseStore log, Connector connector, ConfigReplica replica, ChangeLog changes)
             throws IOException {
         try {
             List<ConfigCommand> commands;
             boolean isFirst;
-            try (Session session = connector.open(() -> {})) {
+            try (Session session = connector.open()) {
                 isFirst = !changes.hasTakenOver(session);
                 ConfigState.Snapshot present = replica.snapshot().toCompletableFuture().join();
                 commands =
@@ -50,7 +51,7 @@ public record DataFolderImport(
                 }
             }
             DataFolderConfigs.append(log, commands);
-            try (Session session = connector.open(() -> {})) { // the first one would be idle
+            try (Session session = connector.open()) { // the first one would be idle
                 if (isFirst && !commands.isEmpty()) {
                     new CopiedConfigs(former, commands).restoreTimes(session, changes);
                 }
@@ -63,7 +64,7 @@ public record DataFolderImport(
                             + " configurations that must be copied into the database first, and "
                             + connector.place()
                             + " cannot be used: "
-                            + SqlFailures.message(e),
+                            + MysqlErrors.message(e),
                     e);
         }
     }

@@ -13,11 +13,11 @@ import dev.pharos.core.access.Permission;
 import dev.pharos.core.access.User;
 import dev.pharos.server.spi.store.NacosAccounts;
 import dev.pharos.server.storage.CommonAccounts;
-import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.mysql.SqlFailures;
+import dev.pharos.server.storage.mysql.MysqlErrors;
+import dev.pharos.server.storage.mysql.MysqlSql;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
@@ -33,7 +33,8 @@ public final class AccountTables implements NacosAccounts {
     private static final String LOCK = "pharos accounts";
 
     /** Condition for the rows of a user; the name comes twice, as some tables ignore upper case. */
-    private static final String OF_USER = " WHERE username = ? AND CAST(username AS BINARY) = ?";
+    private static final String OF_USER =
+            " WHERE username = ? AND " + MysqlSql.equalsExactly("username");
 
     private final Connector connector;
     private final CommonAccounts common;
@@ -66,17 +67,10 @@ public final class AccountTables implements NacosAccounts {
             throw new IOException("the database is not followed now");
         }
         try {
-            Session session = connector.open(() -> {});
+            Session session = connector.open();
             try {
-                session.update("SET SESSION wait_timeout = 60"); // the node's log may be slow
-                boolean isFree =
-                        session.query(
-                                                "SELECT GET_LOCK(LEFT(CONCAT(?, DATABASE()), 60),"
-                                                        + " 0)",
-                                                row -> row.number(1),
-                                                LOCK)
-                                        .getFirst()
-                                == 1;
+                session.update(MysqlSql.ALLOW_IDLING); // the node's log may be slow
+                boolean isFree = session.tryLock(LOCK);
                 if (isFree) {
                     return Optional.of(new OpenTables(session));
                 }
@@ -92,7 +86,7 @@ public final class AccountTables implements NacosAccounts {
     }
 
     private IOException failure(SQLException e) {
-        return new IOException(connector.place() + ": " + SqlFailures.message(e), e);
+        return new IOException(connector.place() + ": " + MysqlErrors.message(e), e);
     }
 
     /** The tables, with a lock that the end of the session releases. */
@@ -124,7 +118,7 @@ public final class AccountTables implements NacosAccounts {
         @Override
         public Optional<String> write(AccessCommand change) throws IOException {
             try {
-                ChangeLog.requireWritable(session);
+                session.requireWritable();
                 switch (change) {
                     case CreateUser(var name, var hash, var _, var _) -> setPassword(name, hash);
                     case ChangePassword(var name, var hash, var _, var _) ->
@@ -142,8 +136,8 @@ public final class AccountTables implements NacosAccounts {
                                     role);
                     case GrantPermission(var permission, var _, var _) ->
                             session.update(
-                                    "INSERT INTO permissions (role, resource, action)"
-                                            + " VALUES (?, ?, ?)",
+                                    "INSERT INTO permissions (role, resource, action) VALUES (?, ?,"
+                                            + " ?)",
                                     permission.role(),
                                     permission.resource(),
                                     permission.action());
@@ -152,8 +146,8 @@ public final class AccountTables implements NacosAccounts {
                 }
                 return Optional.empty();
             } catch (SQLException e) {
-                if (SqlFailures.isOfRow(e) || SqlFailures.isDenied(e)) {
-                    return Optional.of(SqlFailures.message(e));
+                if (MysqlErrors.isOfRow(e) || MysqlErrors.isDenied(e)) {
+                    return Optional.of(MysqlErrors.message(e));
                 }
                 throw failure(e);
             }
@@ -199,8 +193,8 @@ public final class AccountTables implements NacosAccounts {
         Map<String, String> hashes = new TreeMap<>();
         Map<String, Set<String>> roles = new TreeMap<>();
         session.each(
-                "SELECT u.username, u.password, r.role FROM users u LEFT JOIN roles r"
-                        + " ON r.username = u.username",
+                "SELECT u.username, u.password, r.role FROM users u LEFT JOIN roles r ON r.username"
+                        + " = u.username",
                 row -> {
                     hashes.put(row.text(1), row.text(2));
                     Set<String> its = roles.computeIfAbsent(row.text(1), _ -> new TreeSet<>());

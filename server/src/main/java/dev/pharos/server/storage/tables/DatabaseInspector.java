@@ -3,12 +3,13 @@ package dev.pharos.server.storage.tables;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.server.storage.DatabaseReport;
 import dev.pharos.server.storage.DatabaseReport.OddRows;
-import dev.pharos.server.storage.MysqlSettings;
+import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.changelog.SchemaMigrations;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.mysql.SqlFailures;
+import dev.pharos.server.storage.mysql.MysqlErrors;
+import dev.pharos.server.storage.mysql.MysqlSql;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -36,6 +37,8 @@ public final class DatabaseInspector {
     private static final Pattern EXPRESSION =
             Pattern.compile("\\.\\*:|:\\.\\*|/\\.\\*|[|()\\[\\]{}+?^$\\\\]");
 
+    private static final String ZONE_NOTE =
+            "writes the times of %s in %s, as the URL says and a Nacos does; the database has %s";
     private static final int IPV6_LENGTH = 50;
 
     private static final List<String> TABLES =
@@ -98,19 +101,19 @@ public final class DatabaseInspector {
      *
      * @throws IOException with one line that says why it cannot be read
      */
-    public static DatabaseReport inspect(MysqlSettings settings) throws IOException {
+    public static DatabaseReport inspect(StorageSettings settings) throws IOException {
         Connector connector = new Connector(settings.databases());
         for (int attempt = 1; ; attempt++) {
-            try (Session session = connector.open(() -> {})) {
+            try (Session session = connector.open()) {
                 session.waitAtMost(ANSWER_MAX);
-                session.update("SET SESSION lock_wait_timeout = " + ANSWER_MAX.toSeconds());
-                session.update("SET SESSION TRANSACTION READ ONLY");
+                session.update(MysqlSql.waitForTables(ANSWER_MAX));
+                session.update(MysqlSql.READ_ONLY);
                 session.rollback();
                 return inspect(session, connector.place());
             } catch (SQLException e) {
                 if (attempt >= settings.databases().size()) {
                     throw new IOException(
-                            connector.place() + " cannot be read: " + SqlFailures.message(e), e);
+                            connector.place() + " cannot be read: " + MysqlErrors.message(e), e);
                 }
                 connector.next();
             }
@@ -122,10 +125,7 @@ public final class DatabaseInspector {
         Map<String, Long> counts = new LinkedHashMap<>();
         for (String table : TABLES) {
             if (columns.has(table)) {
-                counts.put(
-                        table,
-                        session.query("SELECT COUNT(*) FROM " + table, row -> row.number(1))
-                                .getFirst());
+                counts.put(table, session.number("SELECT COUNT(*) FROM " + table));
             }
         }
         List<OddRows> odd = new ArrayList<>();
@@ -204,28 +204,19 @@ public final class DatabaseInspector {
      */
     private static Optional<String> ofZones(Session session, TableColumns columns)
             throws SQLException {
-        ZoneOffset own =
-                ZoneOffset.ofTotalSeconds(
-                        session.query(
-                                        "SELECT TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(), NOW())",
-                                        row -> (int) row.number(1))
-                                .getFirst());
-        Instant now =
-                Instant.ofEpochMilli(
-                        session.query("SELECT UNIX_TIMESTAMP()", row -> row.millis(1)).getFirst());
+        ZoneOffset own = ZoneOffset.ofTotalSeconds((int) session.number(MysqlSql.ZONE_OFFSET));
+        Instant now = Instant.ofEpochSecond(session.number("SELECT " + MysqlSql.NOW_SECONDS));
         return columns.urlZone()
                 .zone()
                 .filter(zone -> !zone.getRules().getOffset(now).equals(own))
                 .map(
                         zone ->
-                                ("writes the times of %s in %s, as the URL says and a Nacos does;"
-                                                + " the database has %s")
-                                        .formatted(
-                                                columns.configZone().zone().isPresent()
-                                                        ? "configurations and their history"
-                                                        : "the history",
-                                                zone,
-                                                ZoneId.ofOffset("UTC", own)));
+                                ZONE_NOTE.formatted(
+                                        columns.configZone().zone().isPresent()
+                                                ? "configurations and their history"
+                                                : "the history",
+                                        zone,
+                                        ZoneId.ofOffset("UTC", own)));
     }
 
     /** Returns the versions by the columns that each of them has changed. */
@@ -258,15 +249,7 @@ public final class DatabaseInspector {
                         ? "uses the tables pharos_state and pharos_change as they are"
                         : "adds the tables pharos_state and pharos_change, and changes no others");
         ofZones(session, columns).ifPresent(steps::add);
-        boolean isNarrow =
-                !session.query(
-                                "SELECT character_set_name FROM information_schema.columns WHERE"
-                                        + " table_schema = DATABASE() AND table_name ="
-                                        + " 'config_info' AND column_name = 'content' AND"
-                                        + " character_set_name <> 'utf8mb4'",
-                                row -> row.text(1))
-                        .isEmpty();
-        if (isNarrow) {
+        if (session.hasRows(MysqlSql.NARROW_CONTENT)) {
             steps.add(
                     "refuses configurations with characters of four bytes, such as emoji, as the"
                             + " column is not in utf8mb4");

@@ -13,6 +13,7 @@ import dev.pharos.server.storage.connection.RowId;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.connection.WriteBatch;
+import dev.pharos.server.storage.mysql.MysqlSql;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,7 +32,9 @@ final class GrayTables {
 
     /** Order in which the valid row is the last: that of a person, and then the newer one. */
     private static final String ORDER =
-            " ORDER BY src_user <=> '" + PublicTenant.MIRROR_USER + "' DESC, gmt_modified";
+            " ORDER BY "
+                    + MysqlSql.nullSafeEquals("src_user", "'" + PublicTenant.MIRROR_USER + "'")
+                    + " DESC, gmt_modified";
 
     private final TableColumns columns;
     private final ColumnZone zone;

@@ -14,12 +14,14 @@ import dev.pharos.server.storage.connection.RowId;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.connection.WriteBatch;
+import dev.pharos.server.storage.mysql.MysqlSql;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** Former versions of configurations: {@code his_config_info}. */
 public final class HistoryTable {
@@ -51,15 +53,11 @@ public final class HistoryTable {
     /** Returns the newest rows, newest first. */
     List<HistoryRow> newest(Session session) throws SQLException {
         long first =
-                session
-                        .query(
+                session.findNumber(
                                 "SELECT nid FROM "
                                         + NAME
                                         + " ORDER BY nid DESC LIMIT 1 OFFSET "
-                                        + (LOADED_MAX - 1),
-                                row -> row.number(1))
-                        .stream()
-                        .findFirst()
+                                        + (LOADED_MAX - 1))
                         .orElse(0L);
         List<HistoryRow> rows = new ArrayList<>();
         Map<Release, AuditStamp> published = new HashMap<>();
@@ -119,7 +117,7 @@ public final class HistoryTable {
     }
 
     /** Passes on the contents of all rows from this number on, in their order. */
-    void bodies(Session session, long first, MysqlHistoryStore.BodyConsumer consumer)
+    void bodies(Session session, long first, BiConsumer<Long, HistoryRow.Body> consumer)
             throws SQLException {
         session.each(
                 selectBody() + " WHERE nid >= ? ORDER BY nid",
@@ -207,15 +205,11 @@ public final class HistoryTable {
      * whether there may be more.
      */
     public boolean purge(Session session, long ageMillis) throws SQLException {
-        long now = session.query("SELECT UNIX_TIMESTAMP()", row -> row.millis(1)).getFirst();
+        long now = session.number("SELECT " + MysqlSql.NOW_SECONDS) * 1000;
         int count =
                 session.update(
-                        "DELETE FROM "
-                                + NAME
-                                + " WHERE gmt_modified < "
-                                + zone.place()
-                                + " LIMIT "
-                                + DELETED_AT_ONCE,
+                        MysqlSql.deleteSome(
+                                NAME, "gmt_modified < " + zone.place(), DELETED_AT_ONCE),
                         zone.value(now - ageMillis));
         return count == DELETED_AT_ONCE;
     }

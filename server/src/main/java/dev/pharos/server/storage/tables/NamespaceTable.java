@@ -6,6 +6,7 @@ import dev.pharos.server.storage.connection.ResultRow;
 import dev.pharos.server.storage.connection.Row;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.WriteBatch;
+import dev.pharos.server.storage.mysql.MysqlSql;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -20,7 +21,7 @@ final class NamespaceTable {
 
     /** Condition for one row; the id comes twice, as some tables ignore upper case. */
     private static final String WHERE =
-            " WHERE kp = ? AND tenant_id = ? AND CAST(tenant_id AS BINARY) = ?";
+            " WHERE kp = ? AND tenant_id = ? AND " + MysqlSql.equalsExactly("tenant_id");
 
     List<NamespaceDefinition> all(Session session) throws SQLException {
         return session.query(SELECT + " WHERE tenant_id <> ''", NamespaceTable::read);

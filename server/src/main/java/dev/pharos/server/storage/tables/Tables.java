@@ -29,6 +29,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.changelog.ReceiptRow;
+import dev.pharos.server.storage.changelog.WrittenChange;
 import dev.pharos.server.storage.connection.RowId;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
@@ -60,28 +61,6 @@ public final class Tables {
     private final CapacityTables capacities;
     private final List<ContentTable> contents;
 
-    /**
-     * Result of a command, whose statements are in a batch.
-     *
-     * @param id id of the configuration or gray release
-     * @param row id of the history row
-     */
-    public record Written(
-            ConfigOutcome outcome, long revision, RowId id, RowId row, long atMillis) {
-        static Written refused(ConfigOutcome outcome) {
-            return new Written(outcome, 0, RowId.of(0), RowId.of(0), 0);
-        }
-
-        public boolean isRefused() {
-            return outcome instanceof ConfigOutcome.Refused;
-        }
-
-        /** Returns the numbers of the change. Order: after the commit. */
-        public CommitStamp stamp() {
-            return new CommitStamp(revision, id.value(), row.value(), atMillis);
-        }
-    }
-
     private Tables(TableColumns columns, PublicTenant tenants) {
         this.tenants = tenants;
         this.formal = new FormalTable(columns, tenants);
@@ -96,10 +75,7 @@ public final class Tables {
         boolean hasNamedPublic = false;
         for (String table : List.of(FormalTable.NAME, GrayTables.GRAY)) {
             String query = "SELECT id FROM " + table + " WHERE tenant_id = 'public' LIMIT 1";
-            hasNamedPublic =
-                    hasNamedPublic
-                            || (columns.has(table)
-                                    && !session.query(query, row -> row.number(1)).isEmpty());
+            hasNamedPublic = hasNamedPublic || (columns.has(table) && session.hasRows(query));
         }
         return new Tables(columns, new PublicTenant(hasNamedPublic));
     }
@@ -109,7 +85,7 @@ public final class Tables {
     }
 
     public static boolean isEmpty(Session session, String table) throws SQLException {
-        return session.query("SELECT 1 FROM " + table + " LIMIT 1", row -> row.number(1)).isEmpty();
+        return !session.hasRows("SELECT 1 FROM " + table + " LIMIT 1");
     }
 
     HistoryTable history() {
@@ -221,7 +197,8 @@ public final class Tables {
      *
      * @param revision revision of the change if it is not refused
      */
-    public Written write(Transaction to, ConfigCommand command, long revision) throws SQLException {
+    public WrittenChange write(Transaction to, ConfigCommand command, long revision)
+            throws SQLException {
         return switch (command) {
             case Step step -> change(to, step.key(), step, revision);
             case ChangeSet _ -> throw new IllegalArgumentException("its steps are written singly");
@@ -260,12 +237,12 @@ public final class Tables {
         return refusal;
     }
 
-    private static Written cancel(Transaction to, CancelPublication cancel, long revision)
+    private static WrittenChange cancel(Transaction to, CancelPublication cancel, long revision)
             throws SQLException {
         ConfigState state = state(List.of(), ReceiptRow.read(to.session()));
         ConfigOutcome outcome = state.apply(cancel);
         if (outcome instanceof ConfigOutcome.Refused) {
-            return Written.refused(outcome);
+            return WrittenChange.refused(outcome);
         }
         ReceiptRow.write(to.batch(), state.receipt());
         return done(revision, RowId.of(0), RowId.of(0), cancel);
@@ -292,8 +269,9 @@ public final class Tables {
         }
     }
 
-    private static Written done(long revision, RowId id, RowId row, ConfigCommand command) {
-        return new Written(new ConfigOutcome.Done(revision), revision, id, row, command.atMillis());
+    private static WrittenChange done(long revision, RowId id, RowId row, ConfigCommand command) {
+        return new WrittenChange(
+                new ConfigOutcome.Done(revision), revision, id, row, command.atMillis());
     }
 
     private static ConfigState state(
@@ -312,7 +290,8 @@ public final class Tables {
         return state;
     }
 
-    private Written change(Transaction to, ConfigKey key, ConfigCommand command, long revision)
+    private WrittenChange change(
+            Transaction to, ConfigKey key, ConfigCommand command, long revision)
             throws SQLException {
         List<FormalTable.Stored> rows = to.rows().getOrDefault(key, List.of());
         boolean isGray =
@@ -328,7 +307,7 @@ public final class Tables {
                 state(revision, List.of(before), List.of(), Collections.emptySortedMap());
         ConfigOutcome outcome = state.apply(command);
         if (outcome instanceof ConfigOutcome.Refused) {
-            return Written.refused(outcome);
+            return WrittenChange.refused(outcome);
         }
         Optional<ConfigView> after = state.view(key);
         RowId id =
@@ -369,14 +348,14 @@ public final class Tables {
         return RowId.of(0);
     }
 
-    private Written change(
+    private WrittenChange change(
             Transaction to, Namespace namespace, ConfigCommand command, long revision)
             throws SQLException {
         List<NamespaceDefinition> before = namespaces.lock(to.session(), namespace);
         ConfigState state = state(revision, List.of(), before, Collections.emptySortedMap());
         ConfigOutcome outcome = state.apply(command);
         if (outcome instanceof ConfigOutcome.Refused) {
-            return Written.refused(outcome);
+            return WrittenChange.refused(outcome);
         }
         List<NamespaceDefinition> after = state.namespaces();
         if (after.isEmpty()) {
@@ -389,7 +368,7 @@ public final class Tables {
         return done(revision, RowId.of(0), RowId.of(0), command);
     }
 
-    private Written limit(Transaction to, LimitCapacity command, long revision)
+    private WrittenChange limit(Transaction to, LimitCapacity command, long revision)
             throws SQLException {
         SortedMap<Capacity.Subject, Capacity> before =
                 capacities.lock(to.session(), command.subject());

@@ -21,6 +21,7 @@ import dev.pharos.server.cluster.raft.InProcessLinks;
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.cluster.raft.RaftSettings;
 import dev.pharos.server.cluster.raft.history.HistoryFiles;
+import dev.pharos.server.cluster.raft.member.ClusterAccess;
 import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
 import dev.pharos.server.cluster.raft.snapshot.NodeSnapshotSource;
 import dev.pharos.server.cluster.raft.storage.SegmentLogSettings;
@@ -97,7 +98,7 @@ final class HistoryCatchUpTest {
                                                     meter,
                                                     diskSpace),
                                     Optional.of(
-                                            new RaftLog.Cluster(
+                                            new ClusterAccess(
                                                     hub.link(id),
                                                     () -> new NoLeaderReason(noLeader, 60_000))),
                                     meter));

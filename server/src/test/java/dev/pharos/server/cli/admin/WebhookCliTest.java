@@ -23,6 +23,7 @@ import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
 import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
@@ -275,9 +276,9 @@ final class WebhookCliTest {
                 .doesNotContain("t0ken");
         assertThat(run("add", "x", "http://127.0.0.1:9", "--events", "all").text())
                 .contains("events: all");
-        assertThat(run("add", "x y", "http://127.0.0.1:9").status()).isEqualTo(CliMain.FAILED);
+        assertThat(run("add", "x y", "http://127.0.0.1:9").status()).isEqualTo(ExitCodes.FAILED);
         assertThat(run("change", "x").text()).contains("webhook x not found");
-        assertThat(run("remove", "x").status()).isEqualTo(CliMain.NEGATIVE);
+        assertThat(run("remove", "x").status()).isEqualTo(ExitCodes.NEGATIVE);
     }
 
     private void append(Command<?> command) {

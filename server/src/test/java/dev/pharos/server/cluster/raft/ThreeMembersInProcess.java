@@ -9,6 +9,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.membership.ConsensusGroup;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
+import dev.pharos.server.cluster.raft.member.ClusterAccess;
 import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
 import dev.pharos.server.cluster.raft.storage.DiskSpaceListener;
 import dev.pharos.server.cluster.raft.storage.SegmentLogSettings;
@@ -175,7 +176,7 @@ public final class ThreeMembersInProcess implements AutoCloseable {
                         Optional.of(recordingState),
                         (log, diskSpace) -> storage(place, log, diskSpace),
                         Optional.of(
-                                new RaftLog.Cluster(
+                                new ClusterAccess(
                                         hub.link(id),
                                         () -> new NoLeaderReason(NOBODY, holdMillis()))),
                         LogMeter.fresh());

@@ -3,7 +3,8 @@ package dev.pharos.server.storage.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariConfig;
-import dev.pharos.server.storage.MysqlSettings;
+import dev.pharos.server.storage.StorageSettings;
+import dev.pharos.server.storage.factory.Databases;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +13,8 @@ import org.junit.jupiter.api.Test;
 final class PoolSettingsTest {
     @Test
     void acceptsTheSpellingsOfSpringAndRemarksOnUnknownNames() {
-        MysqlSettings.Database database =
-                new MysqlSettings.Database("jdbc:mysql://127.0.0.1/nacos", "u", "p");
+        StorageSettings.Database database =
+                new StorageSettings.Database("jdbc:mysql://127.0.0.1/nacos", "u", "p");
         Map<String, String> pool =
                 Map.of(
                         "maximum-pool-size",
@@ -24,13 +25,13 @@ final class PoolSettingsTest {
                         "absent.Driver",
                         "max-active",
                         "9");
-        MysqlSettings settings =
-                new MysqlSettings(List.of(database), pool, Duration.ofSeconds(1), 1, 1);
+        StorageSettings settings =
+                new StorageSettings(List.of(database), pool, Duration.ofSeconds(1), 1, 1);
 
         HikariConfig config = PoolSettings.of(settings, database);
         assertThat(config.getMaximumPoolSize()).isEqualTo(7);
         assertThat(config.getConnectionTimeout()).isEqualTo(2000);
-        assertThat(settings.check())
+        assertThat(Databases.check(settings))
                 .containsExactly("db.pool.config.max-active has no meaning here");
     }
 }

@@ -2,7 +2,6 @@ package dev.pharos.server.cluster.raft.member;
 
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
-import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.spi.NodeRuntime;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +20,7 @@ public final class LeaderTracker {
 
     private final NodeRuntime runtime;
     private final NodeId self;
-    private final Optional<RaftLog.Cluster> cluster;
+    private final Optional<ClusterAccess> cluster;
     private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> leadershipEndListeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> missListeners = new CopyOnWriteArrayList<>();
@@ -32,7 +31,7 @@ public final class LeaderTracker {
     private volatile CompletableFuture<Void> nextLeader = new CompletableFuture<>();
 
     /** {@code cluster}: absent if this node runs alone. */
-    public LeaderTracker(NodeRuntime runtime, NodeId self, Optional<RaftLog.Cluster> cluster) {
+    public LeaderTracker(NodeRuntime runtime, NodeId self, Optional<ClusterAccess> cluster) {
         this.runtime = runtime;
         this.self = self;
         this.cluster = cluster;

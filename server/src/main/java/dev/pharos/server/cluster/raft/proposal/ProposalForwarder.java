@@ -3,7 +3,6 @@ package dev.pharos.server.cluster.raft.proposal;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.codec.Subjects;
-import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.cluster.raft.member.LeaderTerm;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
@@ -28,11 +27,16 @@ public final class ProposalForwarder implements PeerLink.MessageHandler {
 
     private final PeerLink link;
     private final Executor loop;
-    private final RaftLog log;
+    private final Proposer log;
     private final Subjects subjects;
 
+    /** Appends an entry that another node has forwarded, if this node leads in that term. */
+    public interface Proposer {
+        void proposeForwarded(ByteBuffer entry, long term, Consumer<ProposalResult> done);
+    }
+
     /** {@code log}: the log of this node, which appends entries while it leads. */
-    public ProposalForwarder(NodeRuntime runtime, PeerLink link, RaftLog log, Subjects subjects) {
+    public ProposalForwarder(NodeRuntime runtime, PeerLink link, Proposer log, Subjects subjects) {
         this.subjects = subjects;
         this.link = link;
         this.loop = runtime.loop("forward");

@@ -13,7 +13,7 @@ import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.InProcessLinks;
-import dev.pharos.server.cluster.raft.RaftLog;
+import dev.pharos.server.cluster.raft.member.ClusterAccess;
 import dev.pharos.server.cluster.raft.member.LeaderTerm;
 import dev.pharos.server.cluster.raft.member.LeaderTracker;
 import dev.pharos.server.cluster.raft.member.RaftMember;
@@ -62,7 +62,7 @@ final class ProposalQueueTest {
                         runtime,
                         new NodeId("self"),
                         Optional.of(
-                                new RaftLog.Cluster(
+                                new ClusterAccess(
                                         link, () -> new NoLeaderReason(NOBODY, holdMillis))));
         tracker.follows(new NodeId("a"), 1);
         return tracker;

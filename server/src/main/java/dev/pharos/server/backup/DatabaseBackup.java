@@ -19,7 +19,7 @@ import dev.pharos.server.spi.log.BackupSource;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import dev.pharos.server.state.StateMachines;
-import dev.pharos.server.storage.tables.MysqlHistoryStore;
+import dev.pharos.server.storage.DatabaseHistory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,11 +37,11 @@ import java.util.stream.Stream;
  * Makes backups of a node with its configurations in MySQL. They have the form of all other
  * backups, so a node with any storage can be restored from them.
  */
-public record MysqlBackup(
+public record DatabaseBackup(
         NodeRuntime runtime,
         CommandLog log,
         StateMachines state,
-        MysqlHistoryStore historyStore,
+        DatabaseHistory historyStore,
         Subjects subjects)
         implements BackupSource {
     private static final long HISTORY_FILE_BYTES = 16 << 20;
@@ -155,7 +155,7 @@ public record MysqlBackup(
 
     /** Returns the largest id, after which a data folder continues. */
     private static long lastId(ConfigState.Snapshot configs) {
-        return configs.views().stream().flatMap(MysqlBackup::ids).reduce(0L, Math::max);
+        return configs.views().stream().flatMap(DatabaseBackup::ids).reduce(0L, Math::max);
     }
 
     private static Stream<Long> ids(ConfigView view) {

@@ -1,11 +1,12 @@
 package dev.pharos.server.storage.mysql;
 
-import dev.pharos.server.storage.MysqlSettings;
-import dev.pharos.server.storage.connection.ColumnZone;
+import dev.pharos.server.storage.StorageSettings;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 
 /**
@@ -15,23 +16,23 @@ import java.util.Properties;
  * MySQL does. Connections within this machine are encrypted only if the server demands it, because
  * that triples the time of a short query.
  */
-public final class DatabaseAddress {
+public final class MysqlAddress {
     private static final String PLAIN = "disable";
     private static final String ENCRYPTED = "trust";
 
-    private final DatabaseUrl url;
+    private final MysqlUrl url;
     private final Properties properties = new Properties();
 
     /** Modes of encryption to try, that which has worked last first. */
     private volatile List<String> modes;
 
-    public DatabaseAddress(MysqlSettings.Database database) {
-        this.url = DatabaseUrl.of(database.url());
+    public MysqlAddress(StorageSettings.Database database) {
+        this.url = MysqlUrl.of(database.url());
         properties.putAll(url.parameters());
         properties.setProperty("allowMultiQueries", "true");
         properties.setProperty("user", database.user());
         properties.setProperty("password", database.password());
-        String mode = properties.getProperty(DatabaseUrl.SSL_MODE);
+        String mode = properties.getProperty(MysqlUrl.SSL_MODE);
         if (mode != null) {
             modes = List.of(mode);
         } else {
@@ -60,18 +61,19 @@ public final class DatabaseAddress {
     private Connection connect(String mode) throws SQLException {
         Properties all = new Properties();
         all.putAll(properties);
-        all.setProperty(DatabaseUrl.SSL_MODE, mode);
+        all.setProperty(MysqlUrl.SSL_MODE, mode);
         return DriverManager.getConnection(url.url(), all);
     }
 
     private static boolean isOfEncryption(SQLException e, String mode) {
         return mode.equals(PLAIN)
-                ? SqlFailures.mayDemandEncryption(e)
-                : SqlFailures.isEncryptionMissing(e);
+                ? MysqlErrors.mayDemandEncryption(e)
+                : MysqlErrors.isEncryptionMissing(e);
     }
 
-    public ColumnZone zone() {
-        return new ColumnZone(url.zone());
+    /** Returns the time zone that the URL names; empty for the zone of the database. */
+    public Optional<ZoneId> zone() {
+        return url.zone();
     }
 
     /** Returns the address and the name of the database, for messages. */

@@ -20,7 +20,7 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.spi.log.CommitHandler;
 import dev.pharos.server.storage.ChangeHints;
-import dev.pharos.server.storage.MysqlSettings;
+import dev.pharos.server.storage.StorageSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes on one database. */
-final class MysqlLogTest {
+final class DatabaseLogTest {
     private static final Author ANN = new Author("ann", "10.0.0.1");
     private static MariaDb server;
 
@@ -207,9 +207,9 @@ final class MysqlLogTest {
 
     @Test
     void hearsOfChangesWithoutAPoll() throws Exception {
-        MysqlSettings usual = StorageNode.settings(server, MariaDb.USER);
-        MysqlSettings rarely =
-                new MysqlSettings(
+        StorageSettings usual = StorageNode.settings(server, MariaDb.USER);
+        StorageSettings rarely =
+                new StorageSettings(
                         usual.databases(),
                         usual.pool(),
                         usual.writeTimeout(),

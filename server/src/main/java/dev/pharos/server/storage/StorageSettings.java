@@ -1,11 +1,8 @@
 package dev.pharos.server.storage;
 
-import dev.pharos.server.storage.connection.PoolSettings;
-import dev.pharos.server.storage.mysql.DatabaseUrl;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Settings of the MySQL storage.
@@ -17,7 +14,7 @@ import java.util.stream.Stream;
  * @param waitingBytesMax maximum size of these commands
  * @param poll interval at which changes of other nodes are looked for, if there is no hint
  */
-public record MysqlSettings(
+public record StorageSettings(
         List<Database> databases,
         Map<String, String> pool,
         Duration writeTimeout,
@@ -39,35 +36,17 @@ public record MysqlSettings(
         }
     }
 
-    public MysqlSettings {
+    public StorageSettings {
         databases = List.copyOf(databases);
         pool = Map.copyOf(pool);
     }
 
-    public MysqlSettings(
+    public StorageSettings(
             List<Database> databases,
             Map<String, String> pool,
             Duration writeTimeout,
             int waitingMax,
             long waitingBytesMax) {
         this(databases, pool, writeTimeout, waitingMax, waitingBytesMax, POLL);
-    }
-
-    /**
-     * Checks the addresses and the properties of the pool. Returns remarks on what has no meaning
-     * here. Fails: {@code IllegalArgumentException} with the invalid value.
-     */
-    public List<String> check() {
-        databases.forEach(database -> PoolSettings.of(this, database));
-        Stream<String> parameters =
-                databases.stream()
-                        .flatMap(database -> DatabaseUrl.of(database.url()).ignored().stream())
-                        .distinct()
-                        .map(name -> "the parameter " + name + " of the database URL");
-        Stream<String> properties =
-                PoolSettings.unknown(this).stream().map(name -> "db.pool.config." + name);
-        return Stream.concat(parameters, properties)
-                .map(what -> what + " has no meaning here")
-                .toList();
     }
 }

@@ -11,13 +11,13 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** URLs that operators have written for the driver of MySQL. */
-final class DatabaseUrlTest {
+final class MysqlUrlTest {
     private static final String BASE = "jdbc:mysql://127.0.0.1:3306/nacos";
 
     @Test
     void acceptsTheUrlsOfNacos() {
-        DatabaseUrl url =
-                DatabaseUrl.of(
+        MysqlUrl url =
+                MysqlUrl.of(
                         BASE
                                 + "?characterEncoding=utf8&connectTimeout=1500&socketTimeout=2500"
                                 + "&autoReconnect=true&useUnicode=true&useSSL=false"
@@ -36,7 +36,7 @@ final class DatabaseUrlTest {
 
     @Test
     void hasDefaultsThatEveryServerAccepts() {
-        assertThat(DatabaseUrl.of(" " + BASE + " ").parameters())
+        assertThat(MysqlUrl.of(" " + BASE + " ").parameters())
                 .isEqualTo(
                         Map.of(
                                 "connectTimeout", "1000",
@@ -58,7 +58,7 @@ final class DatabaseUrlTest {
     @Test
     void ignoresTheCaseOfNames() {
         assertThat(mode("sslmode=REQUIRED")).isEqualTo("trust");
-        assertThat(DatabaseUrl.of(BASE + "?SOCKETTIMEOUT=7").parameters())
+        assertThat(MysqlUrl.of(BASE + "?SOCKETTIMEOUT=7").parameters())
                 .containsEntry("socketTimeout", "7");
     }
 
@@ -67,7 +67,7 @@ final class DatabaseUrlTest {
         assertThat(List.of("a%26b", "a+b", "100%"))
                 .map(
                         text ->
-                                DatabaseUrl.of(BASE + "?trustCertificateKeyStorePassword=" + text)
+                                MysqlUrl.of(BASE + "?trustCertificateKeyStorePassword=" + text)
                                         .parameters()
                                         .getProperty("trustStorePassword"))
                 .containsExactly("a&b", "a+b", "100%");
@@ -76,27 +76,26 @@ final class DatabaseUrlTest {
     @Test
     void readsTheTimeZone() {
         assertThat(List.of("Asia/Shanghai", "Asia%2FShanghai", "GMT%2B8", "GMT+8:00", "CTT"))
-                .map(name -> DatabaseUrl.of(BASE + "?serverTimezone=" + name).zone().orElseThrow())
+                .map(name -> MysqlUrl.of(BASE + "?serverTimezone=" + name).zone().orElseThrow())
                 .allMatch(
                         zone ->
                                 zone.getRules()
                                         .getOffset(Instant.EPOCH)
                                         .equals(ZoneOffset.ofHours(8)));
-        assertThat(DatabaseUrl.of(BASE + "?connectionTimeZone=UTC").zone())
-                .contains(ZoneId.of("UTC"));
-        assertThat(DatabaseUrl.of(BASE + "?connectionTimeZone=SERVER").zone()).isEmpty();
-        assertThat(DatabaseUrl.of(BASE + "?serverTimezone=Moon").ignored())
+        assertThat(MysqlUrl.of(BASE + "?connectionTimeZone=UTC").zone()).contains(ZoneId.of("UTC"));
+        assertThat(MysqlUrl.of(BASE + "?connectionTimeZone=SERVER").zone()).isEmpty();
+        assertThat(MysqlUrl.of(BASE + "?serverTimezone=Moon").ignored())
                 .containsExactly("serverTimezone=Moon");
     }
 
     private static String mode(String parameter) {
-        return DatabaseUrl.of(BASE + "?" + parameter).parameters().getProperty("sslMode", "");
+        return MysqlUrl.of(BASE + "?" + parameter).parameters().getProperty("sslMode", "");
     }
 
     @Test
     void translatesTheNamesOfCertificates() {
-        DatabaseUrl url =
-                DatabaseUrl.of(
+        MysqlUrl url =
+                MysqlUrl.of(
                         BASE
                                 + "?trustCertificateKeyStoreUrl=file:/ca.jks"
                                 + "&clientCertificateKeyStorePassword=a%20b=c");
@@ -110,26 +109,26 @@ final class DatabaseUrlTest {
     @Test
     void knowsServersOnThisMachine() {
         assertThat(List.of("localhost", "127.0.0.1:3306", "[::1]:3306", ""))
-                .allMatch(host -> DatabaseUrl.of("jdbc:mysql://" + host + "/nacos").isLocal());
+                .allMatch(host -> MysqlUrl.of("jdbc:mysql://" + host + "/nacos").isLocal());
         assertThat(List.of("10.0.0.5", "localhost.example:3306", "127.0.0.1:3306,10.0.0.5:3306"))
-                .noneMatch(host -> DatabaseUrl.of("jdbc:mysql://" + host + "/nacos").isLocal());
+                .noneMatch(host -> MysqlUrl.of("jdbc:mysql://" + host + "/nacos").isLocal());
     }
 
     @Test
     void namesParametersWithoutAMeaning() {
-        assertThat(DatabaseUrl.of(BASE + "?&logger=x&profileSQL&connectTimeout=1").ignored())
+        assertThat(MysqlUrl.of(BASE + "?&logger=x&profileSQL&connectTimeout=1").ignored())
                 .isEqualTo(List.of("logger", "profileSQL"));
     }
 
     @Test
     void refusesOtherDatabases() {
-        assertThatThrownBy(() -> DatabaseUrl.of("jdbc:postgresql://127.0.0.1/nacos"))
+        assertThatThrownBy(() -> MysqlUrl.of("jdbc:postgresql://127.0.0.1/nacos"))
                 .hasMessageContaining("expected: a URL that begins with jdbc:mysql://");
     }
 
     @Test
     void pointsFromAUrlWithSeveralServersToSeveralUrls() {
-        assertThatThrownBy(() -> DatabaseUrl.of("jdbc:mysql:loadbalance://a,b/nacos?password=x1"))
+        assertThatThrownBy(() -> MysqlUrl.of("jdbc:mysql:loadbalance://a,b/nacos?password=x1"))
                 .hasMessageContaining("db.num=2")
                 .hasMessageNotContaining("x1");
     }

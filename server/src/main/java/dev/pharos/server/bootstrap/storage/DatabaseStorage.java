@@ -1,7 +1,7 @@
 package dev.pharos.server.bootstrap.storage;
 
+import dev.pharos.server.backup.DatabaseBackup;
 import dev.pharos.server.backup.DatabaseRestore;
-import dev.pharos.server.backup.MysqlBackup;
 import dev.pharos.server.backup.PendingRestore;
 import dev.pharos.server.cluster.agreement.StoreAgreement;
 import dev.pharos.server.cluster.codec.Subjects;
@@ -25,10 +25,11 @@ import dev.pharos.server.state.StateMachines;
 import dev.pharos.server.state.StateSettings;
 import dev.pharos.server.storage.ChangeHints;
 import dev.pharos.server.storage.ConflictPolicy;
-import dev.pharos.server.storage.MysqlSettings;
+import dev.pharos.server.storage.DatabaseHistory;
+import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.RoutingCommandLog;
-import dev.pharos.server.storage.commandlog.MysqlLog;
-import dev.pharos.server.storage.tables.MysqlHistoryStore;
+import dev.pharos.server.storage.StorageSettings;
+import dev.pharos.server.storage.factory.Databases;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * @param disk storage in the data folder
  * @param historyStore history in the database
  */
-public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, Options options)
+public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore, Options options)
         implements DurableStorage {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
 
@@ -63,7 +64,7 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
      * @param agreement whether the database is the cluster's store; absent on a standalone node
      */
     public record Options(
-            MysqlSettings mysql,
+            StorageSettings storage,
             StateSettings state,
             PushSettings push,
             Path configCopy,
@@ -76,43 +77,44 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
             Optional<StoreAgreement> agreement) {}
 
     /** Opens the storage in the data folder, and the history in the database. */
-    public static MysqlStorage open(DurableStorage.Factory disk, Options options)
+    public static DatabaseStorage open(DurableStorage.Factory disk, Options options)
             throws IOException {
-        return new MysqlStorage(
+        return new DatabaseStorage(
                 disk.open(),
-                new MysqlHistoryStore(options.mysql(), new NamedRefusals(options.node())::name),
+                Databases.history(options.storage(), new NamedRefusals(options.node())::name),
                 options);
     }
 
     /** Returns the settings of the storage, and logs what has no meaning. */
-    private static MysqlSettings settings(Settings settings, DatabaseSettings database)
+    private static StorageSettings settings(Settings settings, DatabaseSettings database)
             throws SettingException {
-        List<MysqlSettings.Database> databases =
+        List<StorageSettings.Database> databases =
                 database.addresses().stream()
                         .map(
                                 one ->
-                                        new MysqlSettings.Database(
+                                        new StorageSettings.Database(
                                                 one.url(), one.user(), one.password()))
                         .toList();
-        MysqlSettings mysql =
-                new MysqlSettings(
+        StorageSettings storage =
+                new StorageSettings(
                         databases,
                         database.pool(),
                         settings.of(SettingKeys.LOG_TIMEOUT),
                         settings.of(SettingKeys.LOG_QUEUE_MAX),
                         settings.of(SettingKeys.LOG_QUEUE_SIZE_MAX));
         try {
-            for (String remark : mysql.check()) {
+            for (String remark : Databases.check(storage)) {
                 LOG.warn("settings: {}", remark);
             }
         } catch (IllegalArgumentException e) {
             throw new SettingException(String.valueOf(e.getMessage()));
         }
-        return mysql;
+        return storage;
     }
 
     /** Returns the settings of the storage if the node keeps its configurations in MySQL. */
-    public static Optional<MysqlSettings> settings(LoadedSettings loaded) throws SettingException {
+    public static Optional<StorageSettings> settings(LoadedSettings loaded)
+            throws SettingException {
         return loaded.database().isPresent()
                 ? Optional.of(settings(loaded.settings(), loaded.database().get()))
                 : Optional.empty();
@@ -126,7 +128,7 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
     @Override
     public DurableLog start(NodeRuntime runtime, StateMachines state, LogMeter meter)
             throws IOException {
-        MysqlLog configs = open(runtime, state); // reads the database during the steps below
+        DatabaseStore configs = open(runtime, state); // reads the database during the steps below
         ConfigStateMachine configsOfFolder =
                 new ConfigStateMachine(
                         runtime,
@@ -172,7 +174,7 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
                 named.of(all),
                 named.of(all.ofConfigs()),
                 services.commands(),
-                new MysqlBackup(runtime, all, state, historyStore, subjects()),
+                new DatabaseBackup(runtime, all, state, historyStore, subjects()),
                 services.raft(),
                 services.health(),
                 services.status(),
@@ -184,12 +186,12 @@ public record MysqlStorage(DurableStorage disk, MysqlHistoryStore historyStore, 
                         .toList());
     }
 
-    private MysqlLog open(NodeRuntime runtime, StateMachines state) {
-        MysqlLog configs =
-                MysqlLog.open(
+    private DatabaseStore open(NodeRuntime runtime, StateMachines state) {
+        DatabaseStore configs =
+                Databases.open(
                         runtime,
-                        options.mysql(),
-                        new MysqlLog.Dependencies(
+                        options.storage(),
+                        new DatabaseStore.Dependencies(
                                 state,
                                 state.configs(),
                                 new ChangeLogCodec(),

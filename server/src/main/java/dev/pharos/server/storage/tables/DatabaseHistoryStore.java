@@ -5,18 +5,19 @@ import dev.pharos.core.config.ConfigState.HistoryChange;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.server.spi.store.ConfigHistoryStore;
-import dev.pharos.server.storage.MysqlSettings;
+import dev.pharos.server.storage.DatabaseHistory;
+import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.connection.ColumnZone;
 import dev.pharos.server.storage.connection.PoolSettings;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.mysql.SqlFailures;
+import dev.pharos.server.storage.mysql.MysqlErrors;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -24,15 +25,15 @@ import org.jspecify.annotations.Nullable;
  * Contents of former versions, which stay in the database. They are the only data of configurations
  * that a read takes from there.
  */
-public final class MysqlHistoryStore implements ConfigHistoryStore {
-    private final MysqlSettings settings;
+public final class DatabaseHistoryStore implements DatabaseHistory {
+    private final StorageSettings settings;
     private final UnaryOperator<Fault> named;
     private final Map<Integer, HikariDataSource> pools = new ConcurrentHashMap<>();
     private volatile int current;
     private @Nullable HistoryTable table;
 
     /** Creates a store whose refusals pass through {@code named}. */
-    public MysqlHistoryStore(MysqlSettings settings, UnaryOperator<Fault> named) {
+    public DatabaseHistoryStore(StorageSettings settings, UnaryOperator<Fault> named) {
         this.named = named;
         this.settings = settings;
     }
@@ -40,11 +41,6 @@ public final class MysqlHistoryStore implements ConfigHistoryStore {
     /** Does nothing: the transaction of the change has written the rows. */
     @Override
     public void save(HistoryChange change) {}
-
-    /** Receives the body of a row. */
-    public interface BodyConsumer {
-        void accept(long number, HistoryRow.Body body);
-    }
 
     private interface Query<T> {
         T run(HistoryTable table, Session session) throws SQLException;
@@ -55,8 +51,8 @@ public final class MysqlHistoryStore implements ConfigHistoryStore {
         return read((history, session) -> history.body(session, number));
     }
 
-    /** Passes on the bodies of all rows from this number on, in their order. Blocks. */
-    public void forEach(long first, BodyConsumer consumer) {
+    @Override
+    public void forEach(long first, BiConsumer<Long, HistoryRow.Body> consumer) {
         read(
                 (history, session) -> {
                     history.bodies(session, first, consumer);
@@ -73,7 +69,7 @@ public final class MysqlHistoryStore implements ConfigHistoryStore {
             throw new FaultException(
                     named.apply(
                             new Fault.Unavailable(
-                                    "the database cannot be read: " + SqlFailures.message(e),
+                                    "the database cannot be read: " + MysqlErrors.message(e),
                                     "former versions are only there; try again later")));
         }
     }
@@ -94,9 +90,7 @@ public final class MysqlHistoryStore implements ConfigHistoryStore {
         }
     }
 
-    /**
-     * Uses new connections to this address from now on: the old ones may lead to a former master.
-     */
+    @Override
     public void reconnect(int address) {
         current = address;
         pools.values().forEach(pool -> pool.getHikariPoolMXBean().softEvictConnections());

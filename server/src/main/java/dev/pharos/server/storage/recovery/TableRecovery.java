@@ -4,24 +4,25 @@ import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.server.spi.store.DatabaseControl;
 import dev.pharos.server.spi.store.SafeguardStore;
+import dev.pharos.server.storage.DatabaseRecovery;
+import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.RestorePolicy;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.changelog.DatabaseIdentity;
 import dev.pharos.server.storage.changelog.SchemaMigrations;
-import dev.pharos.server.storage.commandlog.ChangeApplier;
-import dev.pharos.server.storage.commandlog.MysqlLog;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.mysql.SqlFailures;
+import dev.pharos.server.storage.mysql.MysqlErrors;
+import dev.pharos.server.storage.mysql.MysqlSql;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,31 +30,31 @@ import org.slf4j.LoggerFactory;
  * Brings configurations back into a database: from the memory of this node, or from a backup. Each
  * method writes all or nothing. Thread: any; blocks.
  */
-public final class DatabaseRecovery implements DatabaseControl {
+public final class TableRecovery implements DatabaseRecovery {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
     private static final Duration FOLLOWED_WITHIN = Duration.ofSeconds(20);
     private static final Duration POLL = Duration.ofMillis(50);
 
     private final Connector connector;
     private final ChangeLog changes;
-    private final ChangeApplier applier;
+    private final Supplier<ConfigState.Snapshot> served;
     private final ReloadGuard guard;
-    private final MysqlLog log;
+    private final DatabaseStore log;
 
     /** Changes in a transaction; returns their number. */
     private interface Rewrite {
         int write(TableRewriter rewriter) throws SQLException;
     }
 
-    public DatabaseRecovery(
+    public TableRecovery(
             Connector connector,
             ChangeLog changes,
-            ChangeApplier applier,
+            Supplier<ConfigState.Snapshot> served,
             ReloadGuard guard,
-            MysqlLog log) {
+            DatabaseStore log) {
         this.connector = connector;
         this.changes = changes;
-        this.applier = applier;
+        this.served = served;
         this.guard = guard;
         this.log = log;
     }
@@ -74,7 +75,7 @@ public final class DatabaseRecovery implements DatabaseControl {
                 decide(
                         rewriter ->
                                 rewriter.write(
-                                        rewriter.compare(applier.served(), false),
+                                        rewriter.compare(served.get(), false),
                                         _ -> Optional.empty()));
         LOG.warn("an operator has written this node's copy into the database: changes={}", count);
         return count;
@@ -101,7 +102,7 @@ public final class DatabaseRecovery implements DatabaseControl {
         try (Session session = openWritable()) {
             TableColumns columns = TableColumns.read(session);
             if (columns.lack().isPresent()) {
-                throw SqlFailures.incomplete("it " + columns.lack().get());
+                throw MysqlErrors.incomplete("it " + columns.lack().get());
             }
             SchemaMigrations.create(session, columns);
             changes.repair(session);
@@ -117,7 +118,7 @@ public final class DatabaseRecovery implements DatabaseControl {
                             "the database "
                                     + connector.place()
                                     + " refuses: "
-                                    + SqlFailures.message(e),
+                                    + MysqlErrors.message(e),
                             "this node still serves its copy; mend that, and repeat the command"));
         } catch (IOException e) {
             throw new FaultException(
@@ -126,13 +127,7 @@ public final class DatabaseRecovery implements DatabaseControl {
         }
     }
 
-    /**
-     * Gives the database the configurations of a backup.
-     *
-     * @param bodies returns the body of a history row in the backup
-     * @param remedy for a refusal by {@link RestorePolicy#STOP}
-     * @throws IOException with one line that says what an operator must do
-     */
+    @Override
     public synchronized void restore(
             ConfigState.Snapshot backup,
             LongFunction<Optional<HistoryRow.Body>> bodies,
@@ -173,12 +168,12 @@ public final class DatabaseRecovery implements DatabaseControl {
                     "the restored backup must be written into the database first, and "
                             + connector.place()
                             + " refuses: "
-                            + SqlFailures.message(e),
+                            + MysqlErrors.message(e),
                     e);
         }
     }
 
-    /** Leaves the database as it is after a restore. Returns whether it could be told so. */
+    @Override
     public synchronized boolean keep() {
         try (Session session = openWritable()) {
             changes.rememberTakeOver(
@@ -192,10 +187,10 @@ public final class DatabaseRecovery implements DatabaseControl {
     private Session openWritable() throws SQLException {
         for (int tried = 1; ; tried++) {
             try {
-                Session session = connector.open(() -> {});
+                Session session = connector.open();
                 try {
-                    ChangeLog.requireWritable(session);
-                    session.update("SET SESSION wait_timeout = 60"); // comparing takes time
+                    session.requireWritable();
+                    session.update(MysqlSql.ALLOW_IDLING); // comparing takes time
                     return session;
                 } catch (SQLException e) {
                     session.close();

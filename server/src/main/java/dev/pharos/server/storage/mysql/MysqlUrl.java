@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param zone time zone in which a Nacos with this URL writes times; absent: that of the database
  * @param ignored names of parameters without a meaning here
  */
-public record DatabaseUrl(
+public record MysqlUrl(
         String url, Properties parameters, Optional<ZoneId> zone, List<String> ignored) {
     /** Parameter for the encryption; absent if the URL leaves it to the client. */
     static final String SSL_MODE = "sslMode";
@@ -97,7 +97,7 @@ public record DatabaseUrl(
                     "verify_identity", "verify-full");
 
     /** Translates a URL. Fails: {@code IllegalArgumentException} if it is for no MySQL. */
-    public static DatabaseUrl of(String text) {
+    public static MysqlUrl of(String text) {
         String given = text.strip();
         if (SEVERAL_SERVERS.matcher(given).lookingAt()) {
             throw new IllegalArgumentException(
@@ -139,7 +139,7 @@ public record DatabaseUrl(
             }
         }
         encryption(written).ifPresent(mode -> parameters.setProperty(SSL_MODE, mode));
-        return new DatabaseUrl(
+        return new MysqlUrl(
                 PRESENT_PREFIX + base.substring(base.indexOf("//") + 2), parameters, zone, ignored);
     }
 

@@ -8,7 +8,7 @@ import java.util.Set;
 import javax.net.ssl.SSLException;
 
 /** Kinds of errors, by the numbers that MySQL and MariaDB share. */
-public final class SqlFailures {
+public final class MysqlErrors {
     private static final int DEADLOCK = 1213;
     private static final int NO_SUCH_TABLE = 1146;
 
@@ -43,7 +43,7 @@ public final class SqlFailures {
     /** Group replication has rolled the transaction back at its commit. */
     private static final int ROLLED_BACK_AT_COMMIT = 3101;
 
-    private SqlFailures() {}
+    private MysqlErrors() {}
 
     /** Returns whether the whole transaction was rolled back, and may succeed if repeated. */
     public static boolean isConflict(SQLException e) {

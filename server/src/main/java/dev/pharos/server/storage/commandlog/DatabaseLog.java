@@ -11,20 +11,17 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.FindingWatch;
-import dev.pharos.server.spi.finding.Findings;
-import dev.pharos.server.spi.log.CatchUpStatus;
-import dev.pharos.server.spi.log.CommitHandler;
 import dev.pharos.server.spi.store.ClusterStore;
-import dev.pharos.server.spi.store.ConfigReplica;
 import dev.pharos.server.spi.store.ContentStore;
 import dev.pharos.server.spi.store.NacosAccounts;
 import dev.pharos.server.spi.store.SafeguardStore;
 import dev.pharos.server.storage.ChangeHints;
-import dev.pharos.server.storage.CommandCodec;
 import dev.pharos.server.storage.CommonAccounts;
 import dev.pharos.server.storage.ConflictPolicy;
-import dev.pharos.server.storage.LocalCopy;
-import dev.pharos.server.storage.MysqlSettings;
+import dev.pharos.server.storage.DatabaseHistory;
+import dev.pharos.server.storage.DatabaseRecovery;
+import dev.pharos.server.storage.DatabaseStore;
+import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.changelog.DatabaseIdentity;
 import dev.pharos.server.storage.changelog.SafeguardTable;
@@ -33,12 +30,11 @@ import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.ReloadRefusedException;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.mysql.SqlFailures;
+import dev.pharos.server.storage.mysql.MysqlErrors;
 import dev.pharos.server.storage.recovery.DataFolderImport;
-import dev.pharos.server.storage.recovery.DatabaseRecovery;
 import dev.pharos.server.storage.recovery.ReloadGuard;
+import dev.pharos.server.storage.recovery.TableRecovery;
 import dev.pharos.server.storage.tables.AccountTables;
-import dev.pharos.server.storage.tables.MysqlHistoryStore;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -62,14 +58,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Log of commands for configurations and namespaces that a MySQL database orders. One thread writes
- * the commands of this node in groups, and applies those of all nodes in the order of their
- * revisions.
- *
- * <p>Fails: as {@link dev.pharos.server.spi.log.CommandLog}. While the database is away, writes are
- * refused with its own reason.
+ * Log of commands for configurations and namespaces that a database orders. One thread writes the
+ * commands of this node in groups, and applies those of all nodes in the order of their revisions.
  */
-public final class MysqlLog implements CatchUpStatus, AutoCloseable {
+public final class DatabaseLog implements DatabaseStore {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
     private static final Fault STOPPING =
             new Fault.Unavailable("this node is stopping", "try another one");
@@ -135,25 +127,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
 
     private volatile boolean closed;
 
-    /**
-     * Parts of the node that the log works with.
-     *
-     * @param handler applies the commands
-     * @param replica state that {@code handler} changes, replaced when the tables are read
-     * @param copy copy on the disk; absent: the node has no configurations while the database is
-     *     away at its start
-     * @param findings receives trouble with the database, and changes that it has lost
-     * @param cluster decides whether the database is the cluster's store
-     */
-    public record Dependencies(
-            CommitHandler handler,
-            ConfigReplica replica,
-            CommandCodec codec,
-            Optional<LocalCopy> copy,
-            Findings findings,
-            ClusterStore cluster) {}
-
-    private MysqlLog(NodeRuntime runtime, MysqlSettings settings, Dependencies dependencies) {
+    private DatabaseLog(NodeRuntime runtime, StorageSettings settings, Dependencies dependencies) {
         this.runtime = runtime;
         this.dependencies = dependencies;
         this.connector = new Connector(settings.databases());
@@ -166,10 +140,10 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
                         dependencies.copy(), dependencies.findings(), dependencies.replica());
         this.applier = new ChangeApplier(runtime, dependencies, changes, guard);
         this.recovery =
-                new DatabaseRecovery(
+                new TableRecovery(
                         new Connector(settings.databases(), dependencies.cluster()),
                         changes,
-                        applier,
+                        applier::served,
                         guard,
                         this);
         this.storeCheck = new ClusterStoreCheck(runtime, dependencies.cluster(), changes, guard);
@@ -190,29 +164,10 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
                         () -> status.finding().stream().toList());
     }
 
-    /**
-     * Reads the configurations from the database. If it is away, the copy on the disk is used and
-     * the database is tried again in the background.
-     *
-     * @throws IOException with one line that says what an operator must change
-     */
-    public static MysqlLog start(
-            NodeRuntime runtime, MysqlSettings settings, Dependencies dependencies)
-            throws IOException {
-        MysqlLog log = open(runtime, settings, dependencies);
-        try {
-            log.awaitState();
-        } catch (IOException e) {
-            log.close();
-            throw e;
-        }
-        return log;
-    }
-
     /** Starts to read the database in the background, see {@link #awaitState}. */
-    public static MysqlLog open(
-            NodeRuntime runtime, MysqlSettings settings, Dependencies dependencies) {
-        MysqlLog log = new MysqlLog(runtime, settings, dependencies);
+    public static DatabaseLog open(
+            NodeRuntime runtime, StorageSettings settings, Dependencies dependencies) {
+        DatabaseLog log = new DatabaseLog(runtime, settings, dependencies);
         dependencies.cluster().watch(log::progress);
         // Not a virtual thread: each of the many short waits for the database would cost two more
         // switches of threads.
@@ -222,12 +177,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         return log;
     }
 
-    /**
-     * Waits until the configurations are read. If the database is away, the copy on the disk is
-     * used. Order: once, before other calls.
-     *
-     * @throws IOException with one line that says what an operator must change
-     */
+    @Override
     public void awaitState() throws IOException {
         try {
             opened.get(START_MAX.toMillis(), TimeUnit.MILLISECONDS);
@@ -241,7 +191,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         scanner.start();
     }
 
-    /** Tells the other nodes of changes from now on, and listens to theirs. */
+    @Override
     public void exchange(ChangeHints with) {
         with.onReceive(
                 () -> {
@@ -251,35 +201,37 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         hints = Optional.of(with);
     }
 
-    /** Makes the store of former versions follow this log to another server from now on. */
-    public void reconnectOnServerChange(MysqlHistoryStore history) {
+    @Override
+    public void reconnectOnServerChange(DatabaseHistory history) {
         connectionListener = history::reconnect;
     }
 
-    /** Returns the accounts in the tables of a Nacos. */
+    @Override
     public NacosAccounts accounts(CommonAccounts common) {
         return new AccountTables(writable, common, guard::isHolding);
     }
 
+    @Override
     public SafeguardStore safeguards() {
         return new SafeguardTable(writable, this::refusal);
     }
 
-    /** Returns the contents in the tables, for their conversion. */
+    @Override
     public ContentStore contents() {
         return new DatabaseContents(this, writable, changes, copy);
     }
 
-    /** Returns the decisions about a database that has lost configurations. */
+    @Override
     public DatabaseRecovery recovery() {
         return recovery;
     }
 
-    /** Returns why writes are refused now; absent if they are accepted. */
+    @Override
     public Optional<Fault> refusal() {
         return status.refusal();
     }
 
+    @Override
     public CompletionStage<ConfigOutcome> append(ConfigCommand command) {
         CompletableFuture<ConfigOutcome> reply = new CompletableFuture<>();
         Submission one = new Submission(command, UUID.randomUUID(), reply, runtime.nanos(), false);
@@ -296,7 +248,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         return reply;
     }
 
-    /** Completes once this node has applied every change that any node has acknowledged. */
+    @Override
     public CompletionStage<Void> barrier() {
         Optional<Fault> refusal = closed ? Optional.of(STOPPING) : Optional.empty();
         if (refusal.isPresent()) {
@@ -317,14 +269,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         return applier.isCurrent() && !isHinted() ? Optional.empty() : status.refusal();
     }
 
-    /**
-     * Copies configurations of a data folder into the database, see {@link DataFolderImport}.
-     * Blocks. Order: once after the start; from then on the log keeps its copy on the disk, which
-     * shows that nothing is left to do.
-     *
-     * @param bodies returns the body of a history row in the folder
-     * @throws IOException with one line that says what an operator must do
-     */
+    @Override
     public void takeOver(
             ConfigState.Snapshot former,
             LongFunction<Optional<HistoryRow.Body>> bodies,
@@ -346,7 +291,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         copy.start();
     }
 
-    /** Keeps the copy on the disk from now on. Order: once, in place of {@link #takeOver}. */
+    @Override
     public void keepCopy() {
         copy.start();
     }
@@ -458,7 +403,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
         // Of several addresses, one that refuses the account needs an operator most.
         FindingKind kind =
                 reasons.values().stream()
-                        .map(SqlFailures::findingOf)
+                        .map(MysqlErrors::findingOf)
                         .min(Comparator.naturalOrder())
                         .orElseThrow();
         Fault fault =
@@ -476,7 +421,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
 
     private static String message(Exception failure) {
         return switch (failure) {
-            case SQLException e -> SqlFailures.message(e);
+            case SQLException e -> MysqlErrors.message(e);
             case IOException e -> String.valueOf(e.getMessage());
             default -> "its tables cannot be used: " + failure;
         };
@@ -528,7 +473,7 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
                 throw new IOException("the database " + connector.place() + " " + lack.get());
             }
         } else if (lack.isPresent()) {
-            throw SqlFailures.incomplete("it " + lack.get());
+            throw MysqlErrors.incomplete("it " + lack.get());
         } else if (!SchemaMigrations.hasRun(session, columns)) {
             throw guard.holdReplaced(applier.served());
         }
@@ -581,16 +526,16 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
             writable.follow(connector);
             status.works(connector.place());
         } catch (SQLException e) {
-            if (SqlFailures.isOfConnection(e) || e instanceof ReloadRefusedException) {
+            if (MysqlErrors.isOfConnection(e) || e instanceof ReloadRefusedException) {
                 throw e;
             }
             session.rollback();
             noteHalfMade(e);
-            if (SqlFailures.isReadOnly(e) && connector.hasOthers()) {
+            if (MysqlErrors.isReadOnly(e) && connector.hasOthers()) {
                 queue.putBack(writer.takeBack());
                 throw e;
             }
-            if (SqlFailures.isReadOnly(e) && hasWritten) {
+            if (MysqlErrors.isReadOnly(e) && hasWritten) {
                 queue.putBack(writer.takeBack());
                 isDemoted = true;
                 return;
@@ -598,15 +543,15 @@ public final class MysqlLog implements CatchUpStatus, AutoCloseable {
             applier.follow(session);
             Fault fault =
                     status.fails(
-                            SqlFailures.findingOf(e),
-                            connector.place() + " takes no writes: " + SqlFailures.message(e));
+                            MysqlErrors.findingOf(e),
+                            connector.place() + " takes no writes: " + MysqlErrors.message(e));
             writer.refuse(fault);
             queue.refuse(fault);
         }
     }
 
     private void noteHalfMade(SQLException e) {
-        if (SqlFailures.isIncomplete(e)) {
+        if (MysqlErrors.isIncomplete(e)) {
             status.sawHalfMadeTables();
         }
     }

@@ -1,0 +1,65 @@
+package dev.pharos.server.storage.factory;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.storage.DatabaseHistory;
+import dev.pharos.server.storage.DatabaseReport;
+import dev.pharos.server.storage.DatabaseStore;
+import dev.pharos.server.storage.StorageSettings;
+import dev.pharos.server.storage.commandlog.DatabaseLog;
+import dev.pharos.server.storage.connection.PoolSettings;
+import dev.pharos.server.storage.mysql.MysqlUrl;
+import dev.pharos.server.storage.tables.DatabaseHistoryStore;
+import dev.pharos.server.storage.tables.DatabaseInspector;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Opens, checks and inspects the database that the settings name. */
+public final class Databases {
+    private Databases() {}
+
+    /**
+     * Starts to read the database in the background. {@link DatabaseStore#awaitState} waits for the
+     * result.
+     */
+    public static DatabaseStore open(
+            NodeRuntime runtime,
+            StorageSettings settings,
+            DatabaseStore.Dependencies dependencies) {
+        return DatabaseLog.open(runtime, settings, dependencies);
+    }
+
+    /** Returns the history. {@code named} adds this node's address to its error messages. */
+    public static DatabaseHistory history(StorageSettings settings, UnaryOperator<Fault> named) {
+        return new DatabaseHistoryStore(settings, named);
+    }
+
+    /**
+     * Examines the tables, and changes nothing. Blocks.
+     *
+     * @throws IOException with one line that says why the database cannot be read
+     */
+    public static DatabaseReport inspect(StorageSettings settings) throws IOException {
+        return DatabaseInspector.inspect(settings);
+    }
+
+    /**
+     * Checks the addresses and the properties of the pool. Returns remarks on what has no meaning
+     * here. Fails: {@code IllegalArgumentException} with the invalid value.
+     */
+    public static List<String> check(StorageSettings settings) {
+        settings.databases().forEach(database -> PoolSettings.of(settings, database));
+        Stream<String> parameters =
+                settings.databases().stream()
+                        .flatMap(database -> MysqlUrl.of(database.url()).ignored().stream())
+                        .distinct()
+                        .map(name -> "the parameter " + name + " of the database URL");
+        Stream<String> properties =
+                PoolSettings.unknown(settings).stream().map(name -> "db.pool.config." + name);
+        return Stream.concat(parameters, properties)
+                .map(what -> what + " has no meaning here")
+                .toList();
+    }
+}

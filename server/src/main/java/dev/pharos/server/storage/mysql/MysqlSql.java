@@ -1,0 +1,160 @@
+package dev.pharos.server.storage.mysql;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.StringJoiner;
+
+/** The SQL that only MySQL and MariaDB understand. */
+public final class MysqlSql {
+    /**
+     * A text that does not fit is an error instead of being cut. A lock that a frozen node holds is
+     * released soon, because the database closes its connection.
+     */
+    public static final String SET_UP_SESSION =
+            "SET SESSION sql_mode = 'STRICT_TRANS_TABLES,NO_ENGINE_SUBSTITUTION',"
+                    + " innodb_lock_wait_timeout = 2, lock_wait_timeout = 2, wait_timeout = 5";
+
+    /** Lets a session be idle for a minute before the database closes it. */
+    public static final String ALLOW_IDLING = "SET SESSION wait_timeout = 60";
+
+    public static final String READ_COMMITTED =
+            "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED";
+    public static final String READ_ONLY = "SET SESSION TRANSACTION READ ONLY";
+
+    /**
+     * Selects the format of the binary log in its second column. Later versions of MySQL may drop
+     * the variable, so this uses SHOW.
+     */
+    public static final String BINLOG_FORMAT = "SHOW VARIABLES LIKE 'binlog_format'";
+
+    /** Condition that the server is not set to read-only. New versions have words for numbers. */
+    public static final String IS_WRITABLE = "CONCAT(@@global.read_only) IN ('0', 'OFF')";
+
+    /**
+     * Selects the server's name, and whether it takes writes. Readers of Aurora set {@code
+     * innodb_read_only} instead of {@code read_only}.
+     */
+    public static final String DESCRIBE_SERVER =
+            "SELECT CONCAT_WS(' ', @@server_id, @@hostname, @@port), CONCAT(@@global.read_only,"
+                    + " @@global.innodb_read_only) IN ('00', 'OFF0', 'OFFOFF')";
+
+    /** Selects 1 if the session gets the named lock of this database at once. */
+    public static final String TRY_LOCK = "SELECT GET_LOCK(LEFT(CONCAT(?, DATABASE()), 60), 0)";
+
+    /** Selects 1 if the session gets the named lock of the server within the given seconds. */
+    public static final String LOCK = "SELECT GET_LOCK(?, ?)";
+
+    public static final String UNLOCK = "SELECT RELEASE_LOCK(?)";
+    public static final String PACKET_MAX = "SELECT @@max_allowed_packet";
+
+    /** The condition for the rows of {@code information_schema} that describe this database. */
+    public static final String IN_THIS_SCHEMA = "table_schema = DATABASE()";
+
+    /** Selects a row if the contents of configurations cannot hold characters of four bytes. */
+    public static final String NARROW_CONTENT =
+            "SELECT 1 FROM information_schema.columns WHERE "
+                    + IN_THIS_SCHEMA
+                    + " AND table_name = 'config_info' AND column_name = 'content' AND"
+                    + " character_set_name <> 'utf8mb4'";
+
+    /** The time of the database, in seconds since 1970. */
+    public static final String NOW_SECONDS = "UNIX_TIMESTAMP()";
+
+    /** Selects the offset of the database's time zone from UTC, in seconds. */
+    public static final String ZONE_OFFSET = "SELECT TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(), NOW())";
+
+    /** A time in the zone of the database, whose parameter is in seconds since 1970. */
+    public static final String TIME_OF_SECONDS = "FROM_UNIXTIME(?)";
+
+    /** The first id that the last statement has generated. */
+    public static final String LAST_ID = "LAST_INSERT_ID()";
+
+    /** The distance between two generated ids, which is not 1 with several masters. */
+    public static final String ID_STEP = "@@auto_increment_increment";
+
+    public static final String CREATE_CHANGE_TABLE =
+            """
+                            CREATE TABLE IF NOT EXISTS pharos_change (
+                              revision bigint NOT NULL PRIMARY KEY,
+                              operation_id binary(16) NOT NULL,
+                              config_id bigint NOT NULL,
+                              history_id bigint NOT NULL,
+                              gmt_create datetime NOT NULL,
+                              command longblob NOT NULL,
+                              UNIQUE KEY uk_operation (operation_id)
+                            ) ENGINE=InnoDB\
+                            """;
+    public static final String CREATE_STATE_TABLE =
+            """
+                            CREATE TABLE IF NOT EXISTS pharos_state (
+                              id tinyint NOT NULL PRIMARY KEY,
+                              script int NOT NULL,
+                              revision bigint NOT NULL
+                            ) ENGINE=InnoDB\
+                            """;
+
+    /**
+     * Rows have random ids and no other key, so a row that a node adds while a dump is loaded
+     * cannot make that dump fail.
+     */
+    public static final String CREATE_SAFEGUARD_TABLE =
+            "CREATE TABLE IF NOT EXISTS pharos_safeguard (id bigint NOT NULL PRIMARY KEY, kind"
+                    + " varchar(32) NOT NULL, namespace_id varchar(128) NOT NULL) ENGINE=InnoDB"
+                    + " CHARACTER SET utf8mb4 COLLATE utf8mb4_bin";
+
+    private MysqlSql() {}
+
+    /** Returns a time in the zone of the database as seconds since 1970. */
+    public static String seconds(String column) {
+        return "UNIX_TIMESTAMP(" + column + ")";
+    }
+
+    /** Returns a time as seconds since 1970, as if its zone were UTC. */
+    public static String secondsInUtc(String column) {
+        return "TIMESTAMPDIFF(SECOND, '1970-01-01', " + column + ")";
+    }
+
+    public static String hoursAgo(int hours) {
+        return "NOW() - INTERVAL " + hours + " HOUR";
+    }
+
+    /** Returns the condition that a column equals a parameter, also in upper and lower case. */
+    public static String equalsExactly(String column) {
+        return "CAST(" + column + " AS BINARY) = ?";
+    }
+
+    /** Returns a comparison that is false, and not null, for a null value. */
+    public static String nullSafeEquals(String column, String value) {
+        return column + " <=> " + value;
+    }
+
+    /** Returns an insert that skips rows whose key exists. {@code rest} begins with the table. */
+    public static String insertIfAbsent(String rest) {
+        return "INSERT IGNORE INTO " + rest;
+    }
+
+    /** Returns the end of an insert that changes these columns of rows whose key exists. */
+    public static String replacing(Collection<String> columns) {
+        StringJoiner changes = new StringJoiner(", ", " ON DUPLICATE KEY UPDATE ", "");
+        columns.forEach(column -> changes.add(column + " = VALUES(" + column + ")"));
+        return changes.toString();
+    }
+
+    /**
+     * Returns a statement that deletes at most {@code limit} rows. The condition may end with ORDER
+     * BY.
+     */
+    public static String deleteSome(String table, String condition, int limit) {
+        return "DELETE FROM " + table + " WHERE " + condition + " LIMIT " + limit;
+    }
+
+    /** Returns a statement that sets how long the session waits for a table that is locked. */
+    public static String waitForTables(Duration time) {
+        return "SET SESSION lock_wait_timeout = " + time.toSeconds();
+    }
+
+    /** Returns the name of the session variable that holds the first id of the numbered insert. */
+    public static String idVariable(int insert) {
+        return "@first" + insert;
+    }
+}
