@@ -155,4 +155,14 @@ public final class AccessControl {
     private static boolean isTrusted(Caller caller) {
         return caller.user().isEmpty() || Caller.BUILT_IN.contains(caller.user());
     }
+
+    /**
+     * Checks the right to read a configuration that the caller has named by a number. The refusal
+     * repeats that number, because the caller must not learn the name of the configuration.
+     */
+    public void requireRead(Caller caller, ConfigKey key, String requested) {
+        if (!permits(caller, Action.READ, Resource.of(key))) {
+            throw new FaultException(new Fault.Denied("read", requested));
+        }
+    }
 }

@@ -42,6 +42,14 @@ public interface NodeRuntime {
     /** Runs a task on {@code executor} after {@code delay}. Thread: never blocks. */
     Timer after(Duration delay, Executor executor, Runnable task);
 
+    /**
+     * Runs a task on {@code executor} for as long as the node runs, with this pause before each
+     * run.
+     */
+    default void every(Duration interval, Executor executor, Runnable task) {
+        new RepeatingTimer().start(this, interval, executor, task);
+    }
+
     /** Scheduled task. */
     interface Timer {
         /** Cancels the task; no effect once it has started. */

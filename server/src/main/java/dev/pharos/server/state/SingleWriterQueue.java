@@ -130,4 +130,25 @@ final class SingleWriterQueue {
         } while (share > 0);
         loop.execute(this::runQueued);
     }
+
+    /** Like {@link #post}, for work without a result. */
+    CompletionStage<Void> postVoid(Runnable work) {
+        return post(() -> {
+                    work.run();
+                    return true;
+                })
+                .thenApply(_ -> null);
+    }
+
+    /**
+     * Continues on the state machine's own thread, because the calling thread serves other clients
+     * too.
+     */
+    <T> CompletionStage<T> onLoop(Supplier<CompletionStage<T>> next) {
+        return CompletableFuture.supplyAsync(next, loop).thenCompose(stage -> stage);
+    }
+
+    Executor loop() {
+        return loop;
+    }
 }

@@ -113,7 +113,7 @@ final class NamingStateMachineTest {
 
     @Test
     void logsTheNodeOfReplicatedChanges() {
-        stateMachine.joinCluster(new NodeIncarnation(new NodeId("here"), 1));
+        stateMachine.replica().joinCluster(new NodeIncarnation(new NodeId("here"), 1));
         ReplicatedNamingState there = new ReplicatedNamingState(new NamingState(60_000, true));
         there.joinCluster(new NodeIncarnation(new NodeId("there"), 1), 0, 30_000);
         ServiceName service = service("public", "g", "spread");
@@ -125,12 +125,14 @@ final class NamingStateMachineTest {
                                     there.apply(
                                             new EphemeralCommand.Register(
                                                     service, client, one, false, 0));
-                                    var _ = stateMachine.applyInOrder(there.drain());
+                                    var _ = stateMachine.replica().applyInOrder(there.drain());
                                     there.apply(new EphemeralCommand.Disconnect(client, 0));
                                     var _ =
-                                            stateMachine.merge(
-                                                    new NodeId("there"),
-                                                    there.stateFor(new VersionVector()));
+                                            stateMachine
+                                                    .replica()
+                                                    .merge(
+                                                            new NodeId("there"),
+                                                            there.stateFor(new VersionVector()));
                                 }))
                 .filteredOn(line -> line.contains("spread"))
                 .containsExactly(
@@ -180,13 +182,13 @@ final class NamingStateMachineTest {
     @Test
     void stampsListsLaterThanThoseOfOtherNodes() {
         long theirs = runtime.millis() + Duration.ofMinutes(10).toMillis();
-        stateMachine.raiseRefMillis(theirs);
+        stateMachine.replica().raiseRefMillis(theirs);
         runtime.setClock(Duration.ofHours(-1));
         register(ORDERS, "10.0.0.1");
         assertThat(stateMachine.list(ORDERS).stamp()).isEqualTo(theirs);
         runtime.pass(Duration.ofSeconds(1));
-        stateMachine.raiseRefMillis(theirs);
-        assertThat(stateMachine.refMillis()).isEqualTo(theirs + 1_000);
+        stateMachine.replica().raiseRefMillis(theirs);
+        assertThat(stateMachine.replica().refMillis()).isEqualTo(theirs + 1_000);
     }
 
     @Test
@@ -199,7 +201,7 @@ final class NamingStateMachineTest {
         }
         assertThat(stamps).as("within one millisecond").isSorted().doesNotHaveDuplicates();
         runtime.pass(Duration.ofSeconds(1));
-        assertThat(stateMachine.list(ORDERS).stamp()).isEqualTo(stateMachine.refMillis());
+        assertThat(stateMachine.list(ORDERS).stamp()).isEqualTo(stateMachine.replica().refMillis());
     }
 
     @Test
@@ -209,7 +211,7 @@ final class NamingStateMachineTest {
             stateMachine.list(ORDERS);
         }
         long last = stateMachine.list(ORDERS).stamp();
-        assertThat(last - stateMachine.refMillis()).isLessThan(1_000);
+        assertThat(last - stateMachine.replica().refMillis()).isLessThan(1_000);
         register(ORDERS, "10.0.0.2");
         assertThat(stateMachine.list(ORDERS).stamp()).isGreaterThan(last);
     }
@@ -221,12 +223,12 @@ final class NamingStateMachineTest {
         register(ORDERS, "10.0.0.2");
         ServiceView seen = stateMachine.find(ORDERS).orElseThrow().value();
         EphemeralSnapshot ephemeralSnapshot =
-                stateMachine.ephemeralSnapshot().toCompletableFuture().join();
+                stateMachine.replica().ephemeralSnapshot().toCompletableFuture().join();
         runtime.setClock(Duration.ZERO);
         NamingStateMachine next = restored(ephemeralSnapshot);
         next.start();
         assertThat(next.find(ORDERS).orElseThrow().value()).isEqualTo(seen);
-        assertThat(next.refMillis()).isEqualTo(stateMachine.refMillis());
+        assertThat(next.replica().refMillis()).isEqualTo(stateMachine.replica().refMillis());
         runtime.pass(Duration.ofSeconds(29));
         assertThat(next.find(ORDERS).orElseThrow().value().instances()).hasSize(2);
         runtime.pass(Duration.ofSeconds(3));
@@ -241,7 +243,7 @@ final class NamingStateMachineTest {
                 new EphemeralCommand.Register(
                         ORDERS, ClientId.connection("c"), List.of(connected), false, 0));
         NamingStateMachine next =
-                restored(stateMachine.ephemeralSnapshot().toCompletableFuture().join());
+                restored(stateMachine.replica().ephemeralSnapshot().toCompletableFuture().join());
         runtime.pass(Duration.ofSeconds(25));
         next.start();
         runtime.pass(Duration.ofSeconds(14));
@@ -260,7 +262,7 @@ final class NamingStateMachineTest {
                         ComponentSettings.standard().state(),
                         new PushDispatcher(
                                 runtime, ComponentSettings.standard().push(), PushMeter.fresh()));
-        next.restore(ephemeralSnapshot).toCompletableFuture().join();
+        next.replica().restore(ephemeralSnapshot).toCompletableFuture().join();
         return next;
     }
 
@@ -274,7 +276,7 @@ final class NamingStateMachineTest {
                             name, leaving, List.of(Instance.at(name, "10.0.0.1", 80)), false, 0));
         }
         List<Integer> left = new ArrayList<>();
-        stateMachine.onChange(writes -> left.add(writes.size()));
+        stateMachine.replica().onChange(writes -> left.add(writes.size()));
         stateMachine
                 .submit(new EphemeralCommand.Disconnect(leaving, 0))
                 .toCompletableFuture()
@@ -292,7 +294,7 @@ final class NamingStateMachineTest {
             register(ORDERS, "10.0." + i / 200 + "." + i % 200);
         }
         List<Integer> changes = new ArrayList<>();
-        stateMachine.onChange(writes -> changes.add(writes.size()));
+        stateMachine.replica().onChange(writes -> changes.add(writes.size()));
         runtime.pass(Duration.ofSeconds(17));
         assertThat(instances(ORDERS)).hasSize(2_000).noneMatch(Instance::healthy);
         runtime.pass(Duration.ofSeconds(15));
@@ -303,7 +305,7 @@ final class NamingStateMachineTest {
     @Test
     void notifiesTheListenerOfChangesOnly() {
         int[] notifications = {0};
-        stateMachine.onChange(_ -> notifications[0]++);
+        stateMachine.replica().onChange(_ -> notifications[0]++);
         register(ORDERS, "10.0.0.1");
         register(ORDERS, "10.0.0.1");
         assertThat(notifications[0]).isEqualTo(1);

@@ -28,7 +28,7 @@ final class EphemeralStateContract {
 
     private final PausableRuntime runtime = new PausableRuntime();
     private final StateFixture state = StateFixture.of(runtime);
-    private final EphemeralState ephemeralState = state.stateMachines().naming();
+    private final EphemeralState ephemeralState = state.stateMachines().naming().replica();
 
     @AfterEach
     void close() {
@@ -107,7 +107,7 @@ final class EphemeralStateContract {
         EphemeralSnapshot ephemeralSnapshot = StageAwait.answer(ephemeralState.ephemeralSnapshot());
         StateFixture next = StateFixture.of(runtime);
         next.persist(SERVICE, 90);
-        StageAwait.answer(next.stateMachines().naming().restore(ephemeralSnapshot));
+        StageAwait.answer(next.stateMachines().naming().replica().restore(ephemeralSnapshot));
         assertThat(next.ports(SERVICE)).containsExactly(80, 90);
     }
 
@@ -144,7 +144,7 @@ final class EphemeralStateContract {
     private StateFixture restarted() throws Exception {
         StateFixture next = StateFixture.of(runtime);
         EphemeralSnapshot ephemeralSnapshot = StageAwait.answer(ephemeralState.ephemeralSnapshot());
-        StageAwait.answer(next.stateMachines().naming().restore(ephemeralSnapshot));
+        StageAwait.answer(next.stateMachines().naming().replica().restore(ephemeralSnapshot));
         return next;
     }
 

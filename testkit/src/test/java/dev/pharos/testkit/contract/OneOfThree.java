@@ -75,13 +75,16 @@ public final class OneOfThree implements EphemeralCommandLog, AutoCloseable {
     private CompletionStage<EphemeralReplication> start(
             int place, NamingStateMachine stateMachine) {
         NodeId id = IDS.get(place);
-        stateMachine.joinCluster(NodeIncarnation.of(id, 1, place));
+        stateMachine.replica().joinCluster(NodeIncarnation.of(id, 1, place));
         stateMachine.start();
         return EphemeralReplication.start(
                 runtime,
                 ComponentSettings.standard().replication(),
                 new EphemeralReplication.Dependencies(
-                        stateMachine::submit, stateMachine, links.get(place), () -> seenBy(id)));
+                        stateMachine::submit,
+                        stateMachine.replica(),
+                        links.get(place),
+                        () -> seenBy(id)));
     }
 
     private static ClusterView.Cluster seenBy(NodeId id) {

@@ -31,7 +31,7 @@ public final class PausableRuntime implements NodeRuntime, AutoCloseable {
      * client is subscribed.
      */
     void includeWriter(NamingStateMachine naming) {
-        naming.onChange(_ -> pass());
+        naming.replica().onChange(_ -> pass());
     }
 
     /** As above, for the writer of configurations when it changes this one. */

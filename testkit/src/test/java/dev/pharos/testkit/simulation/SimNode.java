@@ -87,8 +87,10 @@ final class SimNode {
         this.stateMachine = new NamingStateMachine(runtime, settings, dispatcher);
         ConfigStateMachine configs =
                 new ConfigStateMachine(runtime, settings, dispatcher, new HistoryMap());
-        stateMachine.joinCluster(NodeIncarnation.of(id, folder.starts() + 1, time.nanos()));
-        folder.ephemeralSnapshot().ifPresent(stateMachine::restore);
+        stateMachine
+                .replica()
+                .joinCluster(NodeIncarnation.of(id, folder.starts() + 1, time.nanos()));
+        folder.ephemeralSnapshot().ifPresent(stateMachine.replica()::restore);
         stateMachine.start();
         station.addListener((node, _) -> reachedNodes.add(node));
         this.stateMachines = new StateMachines(stateMachine, configs, List.of());
@@ -104,7 +106,7 @@ final class SimNode {
     private void replicate() {
         EphemeralReplication.Dependencies parts =
                 new EphemeralReplication.Dependencies(
-                        stateMachine::submit, stateMachine, station, this::view);
+                        stateMachine::submit, stateMachine.replica(), station, this::view);
         EphemeralReplication.start(runtime, ComponentSettings.standard().replication(), parts)
                 .thenAccept(
                         replication -> {
@@ -130,7 +132,7 @@ final class SimNode {
 
     private void takeSnapshots() {
         if (!runtime.isEnded()) {
-            stateMachine.ephemeralSnapshot().thenAccept(ephemeralSnapshots::addLast);
+            stateMachine.replica().ephemeralSnapshot().thenAccept(ephemeralSnapshots::addLast);
             if (ephemeralSnapshots.size() > SNAPSHOTS_MAX) {
                 ephemeralSnapshots.removeFirst();
             }
@@ -186,11 +188,11 @@ final class SimNode {
 
     /** Returns the whole state, including entries that are not shown. */
     ReplicaState state() {
-        return stateMachine.stateFor(new VersionVector()).toCompletableFuture().join();
+        return stateMachine.replica().stateFor(new VersionVector()).toCompletableFuture().join();
     }
 
     Digest digest() {
-        return stateMachine.digest().toCompletableFuture().join();
+        return stateMachine.replica().digest().toCompletableFuture().join();
     }
 
     private ClusterView.Cluster view() {

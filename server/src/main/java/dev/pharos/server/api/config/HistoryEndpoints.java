@@ -86,7 +86,7 @@ public record HistoryEndpoints(ConfigService configs) implements Endpoints {
     }
 
     private HttpResponse list(Request request) {
-        List<HistoryRow> rows = configs.history(request.caller(), request.get(KEY));
+        List<HistoryRow> rows = configs.history().rows(request.caller(), request.get(KEY));
         Page.Request wanted = request.get(PAGE);
         if (request.api().generation() == 3) {
             return Results.page(Page.of(rows, wanted), ConfigInfoJson::historyRow);
@@ -98,7 +98,7 @@ public record HistoryEndpoints(ConfigService configs) implements Endpoints {
     }
 
     private Optional<RowWithBody> row(Request request) {
-        return configs.historyRow(request.caller(), request.get(KEY), request.get(ROW));
+        return configs.history().row(request.caller(), request.get(KEY), request.get(ROW));
     }
 
     private HttpResponse rowV1(Request request) {
@@ -108,8 +108,8 @@ public record HistoryEndpoints(ConfigService configs) implements Endpoints {
         return response(
                 request,
                 key.isPresent()
-                        ? configs.historyRow(caller, key.get(), number)
-                        : configs.historyRow(caller, number),
+                        ? configs.history().row(caller, key.get(), number)
+                        : configs.history().row(caller, number),
                 "history row " + number);
     }
 
@@ -123,7 +123,7 @@ public record HistoryEndpoints(ConfigService configs) implements Endpoints {
         long id = request.get(CONFIG_ID);
         return response(
                 request,
-                configs.previous(request.caller(), request.get(KEY), id),
+                configs.history().previous(request.caller(), request.get(KEY), id),
                 "earlier version of configuration " + id);
     }
 

@@ -2,7 +2,7 @@ package dev.pharos.server.api.config;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.server.service.config.ConfigService.ListenedConfig;
+import dev.pharos.server.service.config.ListenedConfig;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

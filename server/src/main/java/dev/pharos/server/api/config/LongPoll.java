@@ -4,7 +4,7 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.service.config.ConfigService;
-import dev.pharos.server.service.config.ConfigService.ListenedConfig;
+import dev.pharos.server.service.config.ListenedConfig;
 import dev.pharos.server.spi.client.ChangeEvent;
 import dev.pharos.server.spi.client.PushChannel;
 import dev.pharos.server.spi.client.Subscriber;
@@ -29,7 +29,7 @@ final class LongPoll implements PushChannel {
     LongPoll(Subscriber subscriber, List<ListenedConfig> lines, ConfigService configs) {
         this.subscriber = subscriber;
         this.configs = configs;
-        this.returned = configs.returned(subscriber, lines);
+        this.returned = configs.listeners().returned(subscriber, lines);
         lines.forEach(line -> this.lines.put(line.key(), line));
     }
 
@@ -95,7 +95,7 @@ final class LongPoll implements PushChannel {
     /** Answers with changes. The client is missed from before it can poll again. */
     synchronized void changed(List<ListenedConfig> changed) {
         if (!response.isDone()) {
-            configs.told(subscriber, changed);
+            configs.listeners().told(subscriber, changed);
             response.complete(LongPolls.response(changed));
         }
     }

@@ -16,7 +16,7 @@ import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.response.ConfigResponses;
 import dev.pharos.server.service.config.ConfigService;
-import dev.pharos.server.service.config.ConfigService.ListenedConfig;
+import dev.pharos.server.service.config.ListenedConfig;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Readiness;
@@ -83,7 +83,8 @@ public final class LongPolls implements Endpoints {
         List<ListenedConfig> lines = request.get(LINES);
         ConfigReader reader = request.get(READER);
         Caller caller = request.caller();
-        CompletionStage<List<ListenedConfig>> changed = configs.findChanged(caller, lines, reader);
+        CompletionStage<List<ListenedConfig>> changed =
+                configs.listeners().findChanged(caller, lines, reader);
         Optional<Long> timeout = request.get(TIMEOUT);
         if (timeout.isEmpty()) {
             return changed.thenApply(LongPolls::shortAnswer);
@@ -109,7 +110,8 @@ public final class LongPolls implements Endpoints {
                     try {
                         park(poll, caller, Duration.ofMillis(hold), call);
                         var _ =
-                                configs.findChanged(caller, lines, reader)
+                                configs.listeners()
+                                        .findChanged(caller, lines, reader)
                                         .whenComplete(poll::handleComparison);
                     } catch (FaultException refused) {
                         poll.refused(refused);
@@ -128,11 +130,11 @@ public final class LongPolls implements Endpoints {
                 .whenComplete(
                         (_, _) -> {
                             timer.cancel();
-                            configs.removeChannel(poll);
+                            configs.listeners().removeChannel(poll);
                         });
-        poll.keys().forEach(key -> configs.watch(caller, key, poll));
+        poll.keys().forEach(key -> configs.listeners().watch(caller, key, poll));
         if (poll.isAnswered()) { // answered while it subscribed to the other configurations
-            configs.removeChannel(poll);
+            configs.listeners().removeChannel(poll);
         }
         call.disconnected().thenRun(poll::unchanged);
         call.shutdown().thenRun(poll::unchanged);

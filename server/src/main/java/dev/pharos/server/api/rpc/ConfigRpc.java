@@ -18,7 +18,7 @@ import dev.pharos.server.api.rpc.RpcCall.Answerer;
 import dev.pharos.server.service.config.ConfigEdit;
 import dev.pharos.server.service.config.ConfigEditor;
 import dev.pharos.server.service.config.ConfigService;
-import dev.pharos.server.service.config.ConfigService.ListenedConfig;
+import dev.pharos.server.service.config.ListenedConfig;
 import dev.pharos.server.spi.Caller;
 import java.util.ArrayList;
 import java.util.List;
@@ -218,7 +218,7 @@ final class ConfigRpc {
     private CompletionStage<List<ListenedConfig>> unlisten(
             List<ListenedConfig> named, ConnectedClient client) {
         for (ListenedConfig listening : named) {
-            configs.unwatch(listening.key(), client);
+            configs.listeners().unwatch(listening.key(), client);
             client.removeListened(listening.key());
         }
         return CompletableFuture.completedStage(List.of());
@@ -227,11 +227,12 @@ final class ConfigRpc {
     /** Subscribes before the final comparison, so that no change in between is lost. */
     private CompletionStage<List<ListenedConfig>> listen(
             List<ListenedConfig> listened, ConfigReader reader, RpcCall call) {
-        return configs.findChanged(call.caller(), listened, reader)
+        return configs.listeners()
+                .findChanged(call.caller(), listened, reader)
                 .thenCompose(
                         _ -> {
                             watch(listened, call);
-                            return configs.findChanged(call.caller(), listened, reader);
+                            return configs.listeners().findChanged(call.caller(), listened, reader);
                         });
     }
 
@@ -241,7 +242,7 @@ final class ConfigRpc {
         for (ListenedConfig listening : listened) {
             boolean isNew = client.addListened(listening);
             try {
-                configs.watch(call.caller(), listening.key(), client);
+                configs.listeners().watch(call.caller(), listening.key(), client);
             } catch (FaultException full) {
                 if (isNew) {
                     client.removeListened(listening.key());
@@ -250,7 +251,7 @@ final class ConfigRpc {
             }
         }
         if (client.isClosed()) {
-            configs.removeChannel(client);
+            configs.listeners().removeChannel(client);
         }
     }
 

@@ -13,7 +13,7 @@ import dev.pharos.server.api.grpc.PushRequest;
 import dev.pharos.server.api.json.IpAddressParser;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.naming.ServiceJson;
-import dev.pharos.server.service.config.ConfigService.ListenedConfig;
+import dev.pharos.server.service.config.ListenedConfig;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeAddress;

@@ -290,7 +290,7 @@ public final class ClusterRuntime implements AutoCloseable {
 
     /** Returns the feature levels of the other members. */
     public MemberLevels levels() {
-        return membership;
+        return membership.levels();
     }
 
     /** Returns the directory of the clients of all nodes, given that of this node. */

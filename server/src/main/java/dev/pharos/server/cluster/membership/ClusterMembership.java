@@ -10,7 +10,6 @@ import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.NodeReport;
 import dev.pharos.server.cluster.report.NodeReports;
 import dev.pharos.server.cluster.report.NodeTrouble;
-import dev.pharos.server.cluster.report.SeedStatus;
 import dev.pharos.server.cluster.seed.SeedList;
 import dev.pharos.server.cluster.seed.SeedListReader;
 import dev.pharos.server.cluster.seed.SeedListWatcher;
@@ -18,6 +17,7 @@ import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
@@ -26,7 +26,6 @@ import dev.pharos.server.spi.cluster.ListPreview;
 import dev.pharos.server.spi.cluster.PeerLink;
 import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.cluster.SeedNode;
-import dev.pharos.server.spi.cluster.SeedNodes;
 import dev.pharos.server.spi.finding.FindingException;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
@@ -34,19 +33,10 @@ import dev.pharos.server.spi.log.MemberLevels;
 import dev.pharos.server.spi.log.StateMemoryLimits;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +50,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread: rounds run one after the other, and may block. All other methods may be called from
  * any thread.
  */
-public final class ClusterMembership implements MemberLevels, FormationControl, AutoCloseable {
+public final class ClusterMembership implements FormationControl, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
 
     private final NodeRuntime runtime;
@@ -68,12 +58,14 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
     private final Handshake self;
     private final SeedListWatcher seedWatcher;
     private final ClusterStateFile stateFile;
-    private final FoundingHook foundingHook;
     private final Memory memory;
     private final Timing timing;
     private final NodeReports reports;
-    private final MemberLookup lookup;
-    private final FormationDelay formationDelay;
+    private final MemberAddresses addresses;
+    private final PeerCapabilities peers;
+    private final ClusterFounder founder;
+    private final MembershipChanger changer;
+    private final RepeatingTimer rounds = new RepeatingTimer();
     private final MembershipView view = new MembershipView(this);
     private final AtomicInteger requestedRounds = new AtomicInteger();
     private final CompletableFuture<Void> firstRound = new CompletableFuture<>();
@@ -84,20 +76,12 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
     /** Whether the last write of the state file failed, so that it is out of date. */
     private boolean isFileOutdated;
 
-    private volatile boolean closed;
-    private volatile boolean isChanging;
-    private volatile ClusterFormation formation =
-            ClusterFormation.Waiting.briefly("this node is starting");
-    private volatile Optional<SeedNodes> excluded = Optional.empty();
     private volatile StateMemoryLimits peerMemoryLimits = StateMemoryLimits.NONE;
     private volatile NodeTrouble trouble = NodeTrouble.NONE;
     private volatile IntSupplier usedLevel = FeatureLevel.FIRST::number;
-    private volatile List<SeedNode> targets = List.of();
     private volatile Optional<Fault> removedReason = Optional.empty();
 
     private volatile MembershipObserver observer = _ -> {};
-    private Removal removal = Removal.NONE;
-    private long changeNotBeforeMillis;
 
     /**
      * Intervals and timeouts.
@@ -131,11 +115,6 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
                     Duration.ofMinutes(5),
                     FormationDelay.STANDARD);
         }
-    }
-
-    /** Member that no list contains, and since when. */
-    private record Removal(Optional<NodeId> node, long sinceMillis) {
-        static final Removal NONE = new Removal(Optional.empty(), 0);
     }
 
     /**
@@ -180,11 +159,12 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         this.self = dependencies.self();
         this.seedWatcher = dependencies.seedWatcher();
         this.stateFile = dependencies.stateFile();
-        this.foundingHook = dependencies.foundingHook();
+
         this.memory = dependencies.memory();
         this.timing = timing;
-        this.lookup = new MemberLookup(connections, this::requestRound);
-        this.formationDelay = new FormationDelay(self.id(), timing.stableTime());
+
+        this.founder = new ClusterFounder(runtime, dependencies, timing.stableTime());
+        this.changer = new MembershipChanger(runtime, timing, this::requestRound);
         this.reports =
                 new NodeReports(
                         runtime,
@@ -192,6 +172,10 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
                         timing.portOffset(),
                         timing.reportMaxAge(),
                         this::requestRound);
+        this.addresses =
+                new MemberAddresses(
+                        stateFile, reports, new MemberLookup(connections, this::requestRound));
+        this.peers = new PeerCapabilities(self.id(), reports, stateFile, this::voters);
     }
 
     /**
@@ -211,11 +195,11 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
             setRemoved(true);
         }
         reports.start();
-        lookup.start(this::answerLookup);
+        addresses.start(this::observe);
         connections.addStatusListener(this::requestRound);
         raftGroup.onChange(this::requestRound);
         seedWatcher.start(this::requestRound);
-        scheduleRound();
+        rounds.start(runtime, timing.roundInterval(), runtime.tasks(), this::requestRound);
         if (hasData || stage != Stage.NONE) {
             takePart(stage);
         }
@@ -234,7 +218,7 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
             }
         }
         switch (stage) {
-            case NONE -> formCluster();
+            case NONE -> founder.found(group());
             case FOUNDING -> group().bootstrap();
             case JOINING, MEMBER, REMOVED -> group().join();
         }
@@ -293,40 +277,6 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         return peerMemoryLimits;
     }
 
-    /**
-     * An unreachable member counts with its last report, because it must load the whole state when
-     * it returns.
-     */
-    private StateMemoryLimits smallestPeerLimits() {
-        List<NodeId> voters = voters();
-        StateMemoryLimits smallest = StateMemoryLimits.NONE;
-        for (Map.Entry<NodeId, NodeReport> one : reports.lastReports().entrySet()) {
-            if (voters.contains(one.getKey()) || reports.of(one.getKey()).isPresent()) {
-                smallest = smallest.min(one.getValue().memory().orElse(memory.assumed()));
-            }
-        }
-        return smallest;
-    }
-
-    /** A node that has not learnt the members from the log yet takes them from the reports. */
-    @Override
-    public List<Member> others() {
-        Map<NodeId, NodeReport> last = reports.lastReports();
-        Set<NodeId> members = new TreeSet<>(voters());
-        if (members.isEmpty()) {
-            last.values().forEach(report -> members.addAll(report.voters()));
-        }
-        members.remove(self.id());
-        return members.stream().map(id -> member(id, last.get(id))).toList();
-    }
-
-    private Member member(NodeId id, @Nullable NodeReport report) {
-        NodeAddress known = stateFile.content().known().get(id);
-        return new Member(
-                String.valueOf(known == null ? id : known),
-                report == null ? OptionalInt.empty() : OptionalInt.of(report.level()));
-    }
-
     /** Returns why there is no leader, as far as this node can see. */
     public NoLeaderReason noLeader() {
         return NoLeaderReason.determine(currentStatus());
@@ -334,46 +284,20 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
 
     @Override
     public void formWithout(String text) {
-        Optional<String> cluster = stateFile.content().cluster();
-        if (cluster.isPresent()) {
-            throw new FaultException(
-                    new Fault.FailedPrecondition(
-                            "cluster",
-                            cluster.get(),
-                            "is founded already; to remove a node, delete it from all lists"));
-        }
-        SeedNodes seeds = SeedNodes.parse(text, "without", self.address().port());
-        for (SeedNode seed : seeds.seeds()) {
-            if (seedWatcher.current().seeds().find(seed.address()).isEmpty()) {
-                throw new FaultException(
-                        new Fault.Invalid(
-                                "without",
-                                seed.toString(),
-                                "nodes of the list " + seedWatcher.current().seeds()));
-            }
-        }
-        excluded = Optional.of(excluded.map(before -> before.union(seeds)).orElse(seeds));
-        LOG.info("forming without={}", seeds);
+        founder.formWithout(text);
         requestRound();
+    }
+
+    /** Returns the feature levels of the other members. */
+    public MemberLevels levels() {
+        return peers;
     }
 
     /** Stops the rounds. */
     @Override
     public void close() {
-        closed = true;
+        rounds.close();
         seedWatcher.close();
-    }
-
-    private void scheduleRound() {
-        if (!closed) {
-            runtime.after(
-                    timing.roundInterval(),
-                    runtime.tasks(),
-                    () -> {
-                        requestRound();
-                        scheduleRound();
-                    });
-        }
     }
 
     /** Requests a round. Thread: any; never blocks. */
@@ -387,16 +311,15 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         int done;
         do {
             done = requestedRounds.get();
-            if (!closed) {
+            if (!rounds.isClosed()) {
                 round();
             }
         } while (!requestedRounds.compareAndSet(done, 0));
     }
 
     private void round() {
-        targets = seeds();
-        reports.setSeeds(targets);
-        peerMemoryLimits = smallestPeerLimits();
+        addresses.connectTo(seeds());
+        peerMemoryLimits = peers.smallestLimits(memory.assumed());
         ClusterObservation observation = observe();
         if (observation.isComplete()) {
             firstRound.complete(null);
@@ -408,16 +331,16 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         }
         try {
             if (stateFile.content().stage() == Stage.NONE) {
-                form(observation);
+                founder.form(group(), observation);
             } else {
                 updateMembership(observation);
             }
         } catch (IOException e) {
             isDeciding = false;
-            formation =
+            founder.setFormation(
                     new ClusterFormation.Refuse(
                             FindingKind.NOT_TAKING_PART.at(
-                                    ClusterFindings.CLUSTER, String.valueOf(e.getMessage())));
+                                    ClusterFindings.CLUSTER, String.valueOf(e.getMessage()))));
             LOG.error("this node does not take part in the cluster: {}", e.getMessage());
         }
     }
@@ -427,12 +350,14 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
      * remains a member and tries again.
      */
     private void updateMembership(ClusterObservation observation) {
-        lookup.ask(isSettled(observation) ? List.of() : reachedIds(observation));
+        addresses.lookUp(observation);
         setRemoved(isRemoved(observation));
         try {
-            saveMembership(observation);
+            addresses.save(observation, voters(), isLeading(), removedReason.isPresent());
             isFileOutdated = false;
-            change(observation);
+            if (isLeading()) {
+                changer.change(group(), observation, membership());
+            }
         } catch (IOException e) {
             if (!isFileOutdated) {
                 LOG.warn("addresses of members not saved, will try again: {}", e.getMessage());
@@ -441,50 +366,20 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         }
     }
 
-    /** Returns whether this node votes, has a leader, and knows where all members are. */
-    private boolean isSettled(ClusterObservation observation) {
-        return votesWithLeader(observation)
-                && stateFile.content().known().keySet().containsAll(observation.own().voters());
-    }
-
-    private boolean votesWithLeader(ClusterObservation observation) {
-        return observation.own().voters().contains(self.id())
-                && observation.own().status().flatMap(RaftStatus::leader).isPresent();
-    }
-
-    private static List<NodeId> reachedIds(ClusterObservation observation) {
-        return observation.seeds().stream()
-                .filter(SeedStatus::reached)
-                .flatMap(seed -> seed.id().stream())
-                .toList();
-    }
-
-    private MemberLookup.Answer answerLookup(NodeId asker) {
-        ClusterObservation observation = observe();
-        List<NodeId> voters = observation.own().voters();
-        Map<NodeId, SeedNode> members = new TreeMap<>();
-        stateFile.content().known().forEach((id, address) -> members.put(id, entryAt(address)));
-        members.keySet().retainAll(voters);
-        return new MemberLookup.Answer(
-                votesWithLeader(observation),
-                voters.contains(asker) || observation.findNode(asker).isPresent(),
-                members);
-    }
-
     /**
      * The log of a node that was away at its removal still names it as a member, so other nodes are
      * believed too. A node that a DNS name has dropped only waits to be added again: if it stopped
      * being ready, a name that lists ready nodes would never list it.
      */
     private boolean isRemoved(ClusterObservation observation) {
-        if (votesWithLeader(observation) || observation.seedList().dnsName().isPresent()) {
+        if (observation.votesWithLeader() || observation.seedList().dnsName().isPresent()) {
             return false;
         }
         List<NodeId> voters = observation.own().voters();
         boolean isOut = !voters.isEmpty() && !voters.contains(self.id());
         return removedReason.isPresent()
                 || (stateFile.content().stage() == Stage.MEMBER
-                        && (isOut || lookup.isUnknownToMembers()));
+                        && (isOut || addresses.isUnknownToMembers()));
     }
 
     private void setRemoved(boolean isRemoved) {
@@ -494,108 +389,19 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         String cluster = stateFile.content().cluster().orElseThrow();
         if (isRemoved) {
             NodeAddress own = stateFile.content().known().getOrDefault(self.id(), self.address());
-            Finding finding = FindingKind.NODE_REMOVED.at(own, cluster, entryAt(own));
-            formation = new ClusterFormation.Refuse(finding);
+            Finding finding = FindingKind.NODE_REMOVED.at(own, cluster, addresses.entryAt(own));
+            founder.setFormation(new ClusterFormation.Refuse(finding));
             removedReason = Optional.of(new Fault.Unavailable(finding.cause(), finding.remedy()));
             LOG.info("no longer serving cluster={}", cluster);
         } else {
-            formation = new ClusterFormation.Join(cluster);
+            founder.setFormation(new ClusterFormation.Join(cluster));
             removedReason = Optional.empty();
             LOG.info("serving again cluster={}", cluster);
         }
     }
 
-    private void form(ClusterObservation observation) throws IOException {
-        ClusterFormation now =
-                formationDelay.after(ClusterFormation.decide(observation), runtime.steadyMillis());
-        if (!now.equals(formation)) {
-            formation = now;
-            log(now);
-        }
-        switch (now) {
-            case ClusterFormation.Waiting _,
-                    ClusterFormation.AwaitStability _,
-                    ClusterFormation.Refuse _ -> {}
-            case ClusterFormation.Found _ -> formCluster();
-            case ClusterFormation.Join join -> {
-                stateFile.write(stateFile.content().in(Stage.JOINING, join.cluster()));
-                connections.setCluster(join.cluster());
-                group().join();
-            }
-        }
-    }
-
-    private static void log(ClusterFormation now) {
-        switch (now) {
-            case ClusterFormation.Waiting waiting ->
-                    LOG.info("waiting: {}; {}", waiting.cause(), waiting.remedy());
-            case ClusterFormation.AwaitStability awaitStability ->
-                    LOG.info("waiting: {}", awaitStability.cause());
-            case ClusterFormation.Found _ -> LOG.info("founding a cluster");
-            case ClusterFormation.Join join -> LOG.info("joining cluster={}", join.cluster());
-            case ClusterFormation.Refuse no -> LOG.warn("refused: {}; {}", no.cause(), no.remedy());
-        }
-    }
-
-    private void formCluster() throws IOException {
-        String id = HexFormat.of().toHexDigits(runtime.random().nextLong());
-        LOG.info("founding cluster={}", id);
-        foundingHook.run();
-        stateFile.write(stateFile.content().in(Stage.FOUNDING, id));
-        connections.setCluster(id);
-        group().bootstrap();
-    }
-
-    /** Writes the stage and the addresses of members, which a restart needs. */
-    private void saveMembership(ClusterObservation observation) throws IOException {
-        ClusterStateFile.Content content = stateFile.content();
-        List<NodeId> voters = group().members();
-        boolean leads = isLeading();
-        if (removedReason.isPresent()) {
-            stateFile.write(content.in(Stage.REMOVED));
-            return;
-        }
-        if (content.stage() == Stage.FOUNDING ? leads : voters.contains(self.id())) {
-            content = content.in(Stage.MEMBER);
-        }
-        Map<NodeId, SeedNode> named = lookup.members();
-        NavigableMap<NodeId, NodeAddress> known = new TreeMap<>();
-        for (NodeId voter : voters) {
-            observation
-                    .findNode(voter)
-                    .map(seedStatus -> seedStatus.seed().address())
-                    .or(() -> Optional.ofNullable(stateFile.content().known().get(voter)))
-                    .or(() -> Optional.ofNullable(named.get(voter)).map(SeedNode::address))
-                    .ifPresent(address -> known.put(voter, address));
-        }
-        stateFile.write(known.isEmpty() ? content : content.with(known));
-    }
-
     private boolean isLeading() {
         return group().status().filter(now -> now.role() == RaftRole.LEADER).isPresent();
-    }
-
-    private void change(ClusterObservation observation) {
-        if (!isLeading() || isChanging || runtime.steadyMillis() < changeNotBeforeMillis) {
-            return;
-        }
-        Optional<MembershipChange> next = MembershipChange.next(observation, membership());
-        if (next.isEmpty()) {
-            removal = Removal.NONE;
-            return;
-        }
-        if (!isDue(next.get())) {
-            return;
-        }
-        isChanging = true;
-        changeNotBeforeMillis = runtime.steadyMillis() + timing.roundInterval().toMillis();
-        var _ =
-                make(next.get())
-                        .whenComplete(
-                                (_, _) -> {
-                                    isChanging = false;
-                                    requestRound();
-                                });
     }
 
     private MembershipChange.Membership membership() {
@@ -604,66 +410,8 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
                 content.cluster().orElseThrow(), voters(), content.known(), usedLevel.getAsInt());
     }
 
-    /**
-     * Returns whether the change may be made now. People edit the lists node by node, so a member
-     * must be missing from all of them for a while before it is removed.
-     */
-    private boolean isDue(MembershipChange change) {
-        if (!(change instanceof MembershipChange.Remove)) {
-            removal = Removal.NONE;
-            return true;
-        }
-        long now = runtime.steadyMillis();
-        if (!removal.node.equals(Optional.of(change.node()))) {
-            removal = new Removal(Optional.of(change.node()), now);
-        }
-        Duration timeout =
-                seedWatcher.current().mayGrow() ? timing.dnsRemovalDelay() : timing.removalDelay();
-        return now - removal.sinceMillis >= timeout.toMillis();
-    }
-
-    private CompletionStage<Void> make(MembershipChange change) {
-        return switch (change) {
-            case MembershipChange.Add add -> group().add(add.node());
-            case MembershipChange.Remove remove -> group().remove(remove.node());
-            case MembershipChange.Replace replace -> group().replace(replace.old(), replace.node());
-        };
-    }
-
-    /**
-     * Returns the entries of this node's list, of the lists of other members, and the last known
-     * addresses of members.
-     */
     private List<SeedNode> seeds() {
-        SeedNodes all = seedWatcher.current().seeds();
-        ClusterStateFile.Content content = stateFile.content();
-        if (content.stage() == Stage.NONE) {
-            return all.seeds();
-        }
-        List<NodeId> voters = voters();
-        for (NodeId voter : voters) {
-            Optional<NodeReport> theirs = reports.of(voter);
-            if (theirs.isPresent() && theirs.get().cluster().equals(content.cluster())) {
-                all = all.union(theirs.get().seeds());
-            }
-        }
-        List<SeedNode> members = new ArrayList<>(lookup.members().values());
-        voters.stream()
-                .map(content.known()::get)
-                .filter(Objects::nonNull)
-                .forEach(address -> members.add(entryAt(address)));
-        for (SeedNode member : members) {
-            all = all.union(new SeedNodes(List.of(member)));
-        }
-        return all.seeds();
-    }
-
-    /** Returns the entry of an address, with the peer port that a list last gave it. */
-    private SeedNode entryAt(NodeAddress address) {
-        return targets.stream()
-                .filter(seed -> seed.address().equals(address))
-                .findFirst()
-                .orElseGet(() -> new SeedNode(address, OptionalInt.empty()));
+        return addresses.seeds(seedWatcher.current().seeds(), voters());
     }
 
     private List<NodeId> voters() {
@@ -685,7 +433,7 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
                                 seedList.seeds(),
                                 seedList.source(),
                                 empty && content.stage() == Stage.NONE,
-                                excluded,
+                                founder.excluded(),
                                 status(),
                                 voters(),
                                 Optional.of(memory.own()))
@@ -711,7 +459,7 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
 
     /** Returns why changes that the lists ask for are not made now. */
     List<Finding> obstacles(ClusterObservation observation) {
-        return votesWithLeader(observation)
+        return observation.votesWithLeader()
                 ? MembershipChange.obstacles(observation, membership())
                 : List.of();
     }
@@ -725,7 +473,7 @@ public final class ClusterMembership implements MemberLevels, FormationControl, 
         return new MembershipStatus(
                 observe(),
                 reports.raftStatuses(),
-                formation,
+                founder.formation(),
                 stateFile.content(),
                 timing.portOffset(),
                 runtime.steadyMillis());

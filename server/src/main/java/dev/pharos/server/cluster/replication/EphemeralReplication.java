@@ -25,7 +25,7 @@ import dev.pharos.server.spi.cluster.PeerLink;
 import dev.pharos.server.spi.cluster.PeerLink.Topic;
 import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.naming.EphemeralCommandLog;
-import dev.pharos.server.spi.naming.ReplicatedState;
+import dev.pharos.server.spi.naming.EphemeralReplica;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -76,7 +76,7 @@ public final class EphemeralReplication implements AutoCloseable {
      * @param local applies commands at this node
      */
     public record Dependencies(
-            EphemeralCommandLog local, ReplicatedState state, PeerLink link, ClusterView view) {}
+            EphemeralCommandLog local, EphemeralReplica state, PeerLink link, ClusterView view) {}
 
     private EphemeralReplication(
             NodeRuntime runtime,
@@ -134,7 +134,7 @@ public final class EphemeralReplication implements AutoCloseable {
         closed = true;
     }
 
-    ReplicatedState state() {
+    EphemeralReplica state() {
         return dependencies.state();
     }
 

@@ -11,7 +11,7 @@ import dev.pharos.server.cluster.replication.ReplicationMessages.Piece;
 import dev.pharos.server.cluster.replication.ReplicationMessages.PieceRequest;
 import dev.pharos.server.spi.cluster.PeerLink;
 import dev.pharos.server.spi.cluster.PeerLink.Topic;
-import dev.pharos.server.spi.naming.ReplicatedState;
+import dev.pharos.server.spi.naming.EphemeralReplica;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -37,7 +37,7 @@ final class StateTransfer {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final PeerLink link;
-    private final ReplicatedState replicatedState;
+    private final EphemeralReplica replicatedState;
     private final AtomicLong count = new AtomicLong();
     private final ConcurrentMap<NodeId, OutgoingState> outgoingStates = new ConcurrentHashMap<>();
 
@@ -70,7 +70,7 @@ final class StateTransfer {
         }
     }
 
-    StateTransfer(PeerLink link, ReplicatedState replicatedState) {
+    StateTransfer(PeerLink link, EphemeralReplica replicatedState) {
         this.link = link;
         this.replicatedState = replicatedState;
     }

@@ -5,6 +5,7 @@ import dev.pharos.server.cluster.seed.SeedList;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.SeedNodes;
 import java.util.HashSet;
 import java.util.List;
@@ -111,5 +112,11 @@ public record ClusterObservation(
             }
         }
         return all;
+    }
+
+    /** Returns whether this node is a voting member and has a leader. */
+    public boolean votesWithLeader() {
+        return own.voters().contains(self.id())
+                && own.status().flatMap(RaftStatus::leader).isPresent();
     }
 }

@@ -25,13 +25,15 @@ public final class ConfigVersionService {
 
     /** Returns the versions of a configuration, newest first. */
     public List<ConfigVersions.Version> versions(Caller caller, ConfigKey key) {
-        return ConfigVersions.of(configs.findStored(caller, key), configs.history(caller, key));
+        return ConfigVersions.of(
+                configs.findStored(caller, key), configs.history().rows(caller, key));
     }
 
     /** Returns content and metadata in a history row. Blocks. Fails: {@code NotFound}, thrown. */
     public HistoryRow.Body version(Caller caller, ConfigKey key, long row) {
         Fault missing = new Fault.NotFound("history row", Long.toString(row));
-        return configs.historyRow(caller, key, row)
+        return configs.history()
+                .row(caller, key, row)
                 .orElseThrow(() -> new FaultException(missing))
                 .body();
     }

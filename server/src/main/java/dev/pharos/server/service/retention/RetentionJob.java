@@ -40,7 +40,7 @@ public record RetentionJob(
         if (!leads.getAsBoolean()) {
             return;
         }
-        var _ = configs.purgeHistory(retention.history(), retention.versions());
+        var _ = configs.history().purge(retention.history(), retention.versions());
         var _ = catalog.removeUnusedOverrides(retention.overrides());
         namespaces.removeEmptied();
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pharos.core.model.FaultException;
-import dev.pharos.server.service.config.ConfigService.ListenedConfig;
+import dev.pharos.server.service.config.ListenedConfig;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;

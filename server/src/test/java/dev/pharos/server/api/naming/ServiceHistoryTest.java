@@ -113,8 +113,15 @@ final class ServiceHistoryTest {
             instances = new InstanceService(runtime, validator, writer, state);
             catalog = new ServiceCatalogService(validator, writer, state);
             peers = PeerInstanceRecords.open(runtime, links.link(id), state);
-            state.joinCluster(new NodeIncarnation(id, 1));
-            state.onWrites(writes -> others().forEach(other -> other.state.applyInOrder(writes)));
+            state.replica().joinCluster(new NodeIncarnation(id, 1));
+            state.replica()
+                    .onWrites(
+                            writes ->
+                                    others().forEach(
+                                                    other ->
+                                                            other.state
+                                                                    .replica()
+                                                                    .applyInOrder(writes)));
             state.start();
             running.add(this);
         }
@@ -402,7 +409,10 @@ final class ServiceHistoryTest {
                                         : LiveNodes.Presence.HIDDEN));
             }
             peers.remove(node.id);
-            done(node.state.updateLiveNodes(new LiveNodes(peers, living, living.size() == 3)));
+            done(
+                    node.state
+                            .replica()
+                            .updateLiveNodes(new LiveNodes(peers, living, living.size() == 3)));
         }
     }
 

@@ -26,17 +26,18 @@ final class MemberLevelsTest {
             TestNode c = cluster.start(2, "c", list);
             Member second = new Member("127.0.0.1:2", CURRENT);
             List<Member> all = List.of(second, new Member("127.0.0.1:3", CURRENT));
-            await().untilAsserted(() -> assertThat(a.membership().others()).isEqualTo(all));
+            await().untilAsserted(
+                            () -> assertThat(a.membership().levels().others()).isEqualTo(all));
 
             cluster.stop(c);
             await().until(() -> !a.connections().reaches(c.id()));
-            assertThat(a.membership().others()).isEqualTo(all);
+            assertThat(a.membership().levels().others()).isEqualTo(all);
 
             cluster.stop(a);
             TestNode again = cluster.start(0, "a", list, true);
             await().untilAsserted(
                             () ->
-                                    assertThat(again.membership().others())
+                                    assertThat(again.membership().levels().others())
                                             .containsExactly(
                                                     second,
                                                     new Member(

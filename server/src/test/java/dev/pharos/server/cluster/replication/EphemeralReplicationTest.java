@@ -27,7 +27,7 @@ import dev.pharos.server.spi.cluster.ClusterView.Cluster;
 import dev.pharos.server.spi.cluster.ClusterView.Node;
 import dev.pharos.server.spi.cluster.PeerLink;
 import dev.pharos.server.spi.cluster.PeerLiveness;
-import dev.pharos.server.spi.naming.ReplicatedState;
+import dev.pharos.server.spi.naming.EphemeralReplica;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -292,7 +292,7 @@ final class EphemeralReplicationTest {
     }
 
     /** State without content, which refuses liveness changes as busy when the test says so. */
-    private static final class Half implements ReplicatedState {
+    private static final class Half implements EphemeralReplica {
         final List<LiveNodes> accepted = new ArrayList<>();
         final List<LiveNodes> refused = new ArrayList<>();
         final List<Set<NodeId>> settled = new ArrayList<>();

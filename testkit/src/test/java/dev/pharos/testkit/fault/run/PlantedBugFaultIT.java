@@ -31,7 +31,7 @@ final class PlantedBugFaultIT {
                     new Bug("core.config.ConfigCommand$Expected.acceptsMd5", FaultKind.KILL_LEADER);
             case LISTENERS_FOLLOW ->
                     new Bug(
-                            "server.service.config.ConfigService.findDiffering",
+                            "server.service.config.ConfigListenService.findDiffering",
                             FaultKind.KILL_LEADER);
             case LIVE_INSTANCES_STAY ->
                     new Bug("server.service.naming.InstanceService.renew", FaultKind.SLOW_DISK);

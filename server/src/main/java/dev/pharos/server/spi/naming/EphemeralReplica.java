@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  * <p>Fails: every stage with {@code FaultException} and {@code Busy} (nothing was started). Thread:
  * any; never blocks.
  */
-public interface ReplicatedState {
+public interface EphemeralReplica {
     /** Returns the current run of this node. Order: after a snapshot was restored. */
     CompletionStage<NodeIncarnation> incarnation();
 

@@ -1,0 +1,73 @@
+package dev.pharos.server.bootstrap.node;
+
+import dev.pharos.server.api.grpc.GrpcServer;
+import dev.pharos.server.api.grpc.PayloadHandler;
+import dev.pharos.server.api.http.HttpServer;
+import dev.pharos.server.api.http.Router;
+import dev.pharos.server.api.net.EventLoops;
+import dev.pharos.server.api.net.UdpSender;
+import dev.pharos.server.api.udp.UdpSubscriptions;
+import dev.pharos.server.bootstrap.ports.ListenPorts;
+import dev.pharos.server.service.naming.SubscriptionService;
+import dev.pharos.server.tls.TlsPort;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+
+/** Creates the servers that clients connect to: UDP, gRPC and HTTP. */
+record ClientServers(NodeContext node, ListenPorts ports, EventLoops loops) {
+    /**
+     * Opens the UDP socket for pushes on a port chosen by the system; clients acknowledge to it.
+     */
+    UdpSubscriptions openUdp(SubscriptionService subscriptions) throws IOException {
+        InetSocketAddress any = new InetSocketAddress(ports.httpSocket().getAddress(), 0);
+        UdpSender sender =
+                UdpSender.open(
+                        loops, any, UdpSender.Limits.standard(), UdpSubscriptions::acknowledged);
+        node.onClose(sender::close);
+        return new UdpSubscriptions(
+                node.runtime(), subscriptions, sender, node.componentSettings().allowedNetworks());
+    }
+
+    Optional<TlsPort> closeLater(Optional<TlsPort> tls) {
+        if (tls.isPresent()) {
+            node.onClose(tls.get()::close);
+        }
+        return tls;
+    }
+
+    GrpcServer grpc(Optional<TlsPort> tls, PayloadHandler payloads) {
+        var sockets =
+                new GrpcServer.Sockets(ports.grpcSocket(), loops.group(), loops.channels(), tls);
+        return new GrpcServer(
+                sockets,
+                node.componentSettings().grpc(),
+                payloads,
+                node.meters().requests()::rpc,
+                node.runtime()::millis);
+    }
+
+    HttpServer http(Router router) {
+        return new HttpServer(
+                loops,
+                node.componentSettings().http(),
+                router,
+                node.componentSettings().origins(),
+                done -> {
+                    node.meters()
+                            .requests()
+                            .http(done.method(), done.route(), done.status(), done.nanos());
+                    node.components().accessListener().answered(done);
+                });
+    }
+
+    void start(GrpcServer grpc) throws IOException {
+        try {
+            grpc.start();
+        } catch (IOException e) {
+            throw ports.portError(e);
+        }
+        grpc.ready();
+        node.onClose(grpc::close);
+    }
+}

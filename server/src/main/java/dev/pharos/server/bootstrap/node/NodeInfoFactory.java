@@ -1,0 +1,96 @@
+package dev.pharos.server.bootstrap.node;
+
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
+import dev.pharos.server.bootstrap.process.OwnResources;
+import dev.pharos.server.bootstrap.services.ConsoleSources;
+import dev.pharos.server.bootstrap.services.NodeInfo;
+import dev.pharos.server.bootstrap.storage.DurableLog;
+import dev.pharos.server.cluster.membership.ClusterMaintenance;
+import dev.pharos.server.cluster.membership.StandaloneCluster;
+import dev.pharos.server.cluster.membership.TroubleHandler;
+import dev.pharos.server.push.LocalClients;
+import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.Readiness;
+import dev.pharos.server.spi.client.ClientDirectory;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.FormationControl;
+import dev.pharos.server.state.StateMachines;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Collects what the APIs report about this node and its cluster. */
+record NodeInfoFactory(NodeContext node, NodeCore core) {
+    /** {@code metrics} returns the page for Prometheus. */
+    NodeInfo create(Supplier<HttpResponse> metrics) {
+        DurableLog log = core.log();
+        StateMachines stateMachines = core.stateMachines();
+        PushDispatcher dispatcher = core.dispatcher();
+        NodeAddress address = new NodeAddress(node.endpoints().host(), node.endpoints().httpPort());
+        StandaloneCluster standaloneCluster =
+                new StandaloneCluster(address, node.endpoints().grpcPort(), log.status());
+        ClusterView view = node.cluster().map(ClusterRuntime::view).orElse(standaloneCluster);
+        FormationControl formation =
+                node.cluster().map(ClusterRuntime::formation).orElse(standaloneCluster);
+        ConsoleSources console =
+                ConsoleSources.of(
+                        node.runtime(),
+                        stateMachines,
+                        node.componentSettings().allowedNetworks(),
+                        node.cluster().map(ClusterRuntime::link),
+                        new ConsoleSources.Watched(
+                                view, log, node.findings(), dispatcher, node.meters().push()));
+        Optional<TroubleHandler> trouble = handleTrouble(log, stateMachines);
+        return new NodeInfo(
+                node.endpoints(),
+                node.settings(),
+                view,
+                trouble.map(Readiness.class::cast).orElse(Readiness.ALWAYS),
+                trouble.map(
+                        handler ->
+                                ClusterMaintenance.open(
+                                        node.runtime(),
+                                        node.cluster().orElseThrow().membership(),
+                                        handler,
+                                        log.raft())),
+                connections ->
+                        clientDirectory(
+                                new LocalClients(
+                                        dispatcher,
+                                        connections,
+                                        () ->
+                                                List.of(
+                                                        OwnResources.now(
+                                                                view.now().ownNode().address(),
+                                                                node.components()
+                                                                        .ephemeralSnapshot())),
+                                        console.pushes()::samples)),
+                formation,
+                node.findings(),
+                metrics,
+                console);
+    }
+
+    /** Starts to handle the trouble of a cluster's node. */
+    private Optional<TroubleHandler> handleTrouble(DurableLog log, StateMachines stateMachines) {
+        if (node.cluster().isEmpty() || log.health().isEmpty()) {
+            return Optional.empty();
+        }
+        TroubleHandler handler =
+                node.cluster()
+                        .get()
+                        .handleTrouble(
+                                node.runtime(),
+                                new TroubleHandler.Sources(
+                                        log.refusal(), log.health().get(), log.raft()));
+        node.onClose(handler::close);
+        stateMachines.refuseOutdatedReadsWhile(() -> handler.unreadyReason().isPresent());
+        return Optional.of(handler);
+    }
+
+    private ClientDirectory clientDirectory(ClientDirectory here) {
+        return node.cluster().map(cluster -> cluster.clientDirectory(here)).orElse(here);
+    }
+}

@@ -1,0 +1,41 @@
+package dev.pharos.server.spi;
+
+import java.time.Duration;
+import java.util.concurrent.Executor;
+
+/**
+ * Runs a task again and again until it is closed. The interval is the pause between two runs, so
+ * runs never overlap. Thread: any.
+ */
+public final class RepeatingTimer implements AutoCloseable {
+    private volatile boolean closed;
+
+    /** Runs the task for the first time after one interval. */
+    public void start(NodeRuntime runtime, Duration interval, Executor executor, Runnable task) {
+        runtime.after(interval, executor, () -> run(runtime, interval, executor, task));
+    }
+
+    /**
+     * Runs the task for the first time at once. The task runs on a virtual thread, and may block.
+     */
+    public void startNow(NodeRuntime runtime, Duration interval, Runnable task) {
+        runtime.tasks().execute(() -> run(runtime, interval, runtime.tasks(), task));
+    }
+
+    private void run(NodeRuntime runtime, Duration interval, Executor executor, Runnable task) {
+        if (!closed) {
+            task.run();
+            start(runtime, interval, executor, task);
+        }
+    }
+
+    public boolean isClosed() {
+        return closed;
+    }
+
+    /** Prevents further runs. A run that has begun is not interrupted. */
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

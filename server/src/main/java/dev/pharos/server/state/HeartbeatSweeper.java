@@ -1,0 +1,106 @@
+package dev.pharos.server.state;
+
+import dev.pharos.core.naming.EphemeralCommand;
+import dev.pharos.core.naming.GracePeriod;
+import dev.pharos.core.naming.NamingState;
+import dev.pharos.server.spi.NodeRuntime;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Removes the clients whose heartbeats have stopped. */
+final class HeartbeatSweeper {
+    private static final Logger LOG = LoggerFactory.getLogger(NamingStateMachine.class);
+
+    private final NodeRuntime runtime;
+    private final StateSettings settings;
+    private final NamingState state;
+    private final SingleWriterQueue queue;
+    private final Consumer<EphemeralCommand> apply;
+    private final SuspensionDetector suspensions;
+    private boolean isGraceProlonged;
+
+    /** {@code apply} applies a command at once; it is called only from tasks of the queue. */
+    HeartbeatSweeper(
+            NodeRuntime runtime,
+            StateSettings settings,
+            NamingState state,
+            SingleWriterQueue queue,
+            Consumer<EphemeralCommand> apply) {
+        this.runtime = runtime;
+        this.settings = settings;
+        this.state = state;
+        this.queue = queue;
+        this.apply = apply;
+        this.suspensions = new SuspensionDetector(settings.sweepInterval());
+    }
+
+    /**
+     * Starts to look for clients without heartbeats. Their timeouts begin now, because no heartbeat
+     * could arrive before.
+     */
+    void start() {
+        long now = runtime.steadyMillis();
+        var _ = queue.postVoid(() -> restartTimeouts(now));
+        var _ = suspensions.tick(now);
+        runtime.every(settings.sweepInterval(), queue.loop(), this::sweep);
+    }
+
+    /** Restarts the heartbeat timeouts of all clients. */
+    private void restartTimeouts(long nowMillis) {
+        state.ephemeral().restartTimeouts(nowMillis);
+        state.ephemeral().keepRestored(new GracePeriod(nowMillis, settings.grace().toMillis()));
+    }
+
+    /**
+     * Removes clients without heartbeats. After this node was frozen, their timeouts start anew
+     * instead, because it could not receive heartbeats.
+     */
+    private void sweep() {
+        long now = runtime.steadyMillis();
+        OptionalLong stoodStill = suspensions.tick(now);
+        if (stoodStill.isPresent()) {
+            LOG.warn(
+                    "this node stood still for {} ms, so all heartbeat timeouts start anew",
+                    stoodStill.getAsLong());
+        }
+        if (suspensions.isResuming(now)) { // heartbeats have no effect yet
+            var _ = queue.postVoid(() -> restartTimeouts(now));
+        } else {
+            sweep(new EphemeralCommand.Sweep(now));
+        }
+    }
+
+    private void sweep(EphemeralCommand.Sweep sweep) {
+        var _ =
+                queue.post(
+                                () -> {
+                                    apply.accept(sweep);
+                                    logProlongedGrace(sweep.atMillis());
+                                    return state.isSweepComplete();
+                                })
+                        .thenAccept(
+                                isSwept -> {
+                                    if (!isSwept) {
+                                        queue.loop().execute(() -> sweep(sweep));
+                                    }
+                                });
+    }
+
+    private void logProlongedGrace(long nowMillis) {
+        boolean wasProlonged = isGraceProlonged;
+        isGraceProlonged = state.ephemeral().isRestartGraceProlonged(nowMillis);
+        if (isGraceProlonged && !wasProlonged) {
+            LOG.info("the restart grace goes on while clients return; dead ones may stay listed");
+        }
+    }
+
+    /**
+     * Returns whether this process has just stood still. A heartbeat that it reads now may be of a
+     * client that has ended since.
+     */
+    boolean isResuming() {
+        return suspensions.isResuming(runtime.steadyMillis());
+    }
+}

@@ -1,0 +1,262 @@
+package dev.pharos.server.state;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.core.naming.EphemeralCommand;
+import dev.pharos.core.naming.EphemeralCommand.Deregister;
+import dev.pharos.core.naming.NamingOutcome;
+import dev.pharos.core.naming.NamingState;
+import dev.pharos.core.replication.Delta;
+import dev.pharos.core.replication.Digest;
+import dev.pharos.core.replication.EphemeralSnapshot;
+import dev.pharos.core.replication.LiveNodes;
+import dev.pharos.core.replication.NodeIncarnation;
+import dev.pharos.core.replication.RegistrationKey;
+import dev.pharos.core.replication.ReplicaState;
+import dev.pharos.core.replication.ReplicatedNamingState;
+import dev.pharos.core.replication.ReplicatedNamingState.AppliedCommand;
+import dev.pharos.core.replication.StateMerge;
+import dev.pharos.core.replication.VersionVector;
+import dev.pharos.core.replication.WriteId;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.naming.EphemeralReplica;
+import dev.pharos.server.spi.naming.EphemeralState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The ephemeral instances of this node as one replica among equal nodes. It applies the writes of
+ * other nodes, and hands this node's own writes to the replication and to the snapshots.
+ *
+ * <p>Thread: any. All work runs in the queue of {@link NamingStateMachine}.
+ */
+public final class NamingReplica implements EphemeralState, EphemeralReplica {
+    private final NodeRuntime runtime;
+    private final StateSettings settings;
+    private final NamingState state;
+    private final SingleWriterQueue queue;
+    private final ServicePublisher publisher;
+    private volatile long lastReturnMillis;
+
+    /** Offset of the time that the nodes share for lists from the monotonic clock of this node. */
+    private final AtomicLong refOffsetMillis;
+
+    private volatile Consumer<List<Delta>> changeListener = _ -> {};
+
+    private volatile Consumer<List<Delta>> writeListener = _ -> {};
+
+    private Optional<LiveNodes> lastLiveNodes = Optional.empty();
+
+    private final ReplicatedNamingState replicated;
+
+    NamingReplica(
+            NodeRuntime runtime,
+            StateSettings settings,
+            NamingState state,
+            SingleWriterQueue queue,
+            ServicePublisher publisher) {
+        this.runtime = runtime;
+        this.settings = settings;
+        this.state = state;
+        this.queue = queue;
+        this.publisher = publisher;
+        this.replicated = new ReplicatedNamingState(state);
+        this.lastReturnMillis = state.ephemeral().lastReturnMillis();
+        this.refOffsetMillis = new AtomicLong(runtime.millis() - runtime.steadyMillis());
+    }
+
+    /** Applies a command of a client that this node owns. Thread: the queue's. */
+    NamingOutcome apply(EphemeralCommand command) {
+        return publisher.observed(
+                new ChangeSource.Applied(command), () -> replicated.apply(command));
+    }
+
+    /** Publishes the views and the writes of a batch. Thread: the queue's. */
+    void publishBatch() {
+        lastReturnMillis = state.ephemeral().lastReturnMillis();
+        boolean hasChanges = publisher.endBatch();
+        List<Delta> written = replicated.drain();
+        if (hasChanges) {
+            changeListener.accept(written); // called first, because saving the writes takes longest
+        }
+        publisher.publish();
+        if (!written.isEmpty()) {
+            writeListener.accept(written);
+        }
+    }
+
+    /**
+     * Makes this state a replica of a cluster. Order: before anything is restored or submitted.
+     *
+     * @param incarnation the current run of this node, as far as it is known
+     */
+    public void joinCluster(NodeIncarnation incarnation) {
+        var _ =
+                queue.deliver(
+                        () -> {
+                            replicated.joinCluster(
+                                    incarnation,
+                                    runtime.steadyMillis(),
+                                    settings.grace().toMillis());
+                            return incarnation;
+                        });
+    }
+
+    @Override
+    public long refMillis() {
+        return runtime.steadyMillis() + refOffsetMillis.get();
+    }
+
+    @Override
+    public long lastReturnMillis() {
+        return lastReturnMillis;
+    }
+
+    @Override
+    public void raiseRefMillis(long refMillis) {
+        refOffsetMillis.accumulateAndGet(refMillis - runtime.steadyMillis(), Math::max);
+    }
+
+    @Override
+    public CompletionStage<EphemeralSnapshot> ephemeralSnapshot() {
+        return queue.post(() -> replicated.snapshot(refMillis()));
+    }
+
+    @Override
+    public CompletionStage<Void> restore(EphemeralSnapshot ephemeralSnapshot) {
+        return queue.postVoid(
+                () -> {
+                    raiseRefMillis(ephemeralSnapshot.refMillis());
+                    replicated.restore(
+                            ephemeralSnapshot, runtime.steadyMillis(), settings.grace().toMillis());
+                });
+    }
+
+    @Override
+    public CompletionStage<NodeIncarnation> incarnation() {
+        return queue.post(replicated::incarnation);
+    }
+
+    @Override
+    public CompletionStage<AppliedCommand> applyForwarded(EphemeralCommand command) {
+        return queue.post(
+                () ->
+                        publisher.observed(
+                                new ChangeSource.Applied(command),
+                                () -> replicated.applyForwarded(command)));
+    }
+
+    @Override
+    public CompletionStage<Optional<WriteId>> findRegistration(RegistrationKey key) {
+        return queue.post(() -> replicated.findRegistration(key));
+    }
+
+    @Override
+    public CompletionStage<NamingOutcome> deregister(
+            Deregister command, Optional<WriteId> registered) {
+        return queue.post(
+                () ->
+                        publisher.observed(
+                                new ChangeSource.Applied(command),
+                                () -> replicated.deregister(command, registered)));
+    }
+
+    @Override
+    public CompletionStage<Boolean> applyInOrder(List<Delta> others) {
+        ChangeSource source =
+                writer(others)
+                        .<ChangeSource>map(node -> new ChangeSource.Replicated(node, false))
+                        .orElse(ServicePublisher.PAST);
+        return queue.post(
+                () ->
+                        publisher.observed(
+                                source,
+                                () -> replicated.applyInOrder(others, runtime.steadyMillis())));
+    }
+
+    @Override
+    public CompletionStage<Void> applyOutOfOrder(List<Delta> others) {
+        ChangeSource source =
+                writer(others)
+                        .<ChangeSource>map(ChangeSource.Answered::new)
+                        .orElse(ServicePublisher.PAST);
+        return inParts(
+                source,
+                () -> {
+                    replicated.applyOutOfOrder(others, runtime.steadyMillis());
+                    return true;
+                });
+    }
+
+    private static Optional<NodeId> writer(List<Delta> writes) {
+        return writes.stream().findFirst().map(write -> write.id().incarnation().node());
+    }
+
+    @Override
+    public CompletionStage<Void> merge(NodeId other, ReplicaState theirs) {
+        StateMerge merge = new StateMerge(theirs);
+        return inParts(
+                new ChangeSource.Replicated(other, true),
+                () -> replicated.merge(merge, NamingStateMachine.PART_MAX, runtime.steadyMillis()));
+    }
+
+    /** Repeats some work until it says that it is done; commands of clients come in between. */
+    private CompletionStage<Void> inParts(ChangeSource source, Supplier<Boolean> part) {
+        return queue.post(() -> publisher.observed(source, part))
+                .thenCompose(
+                        isDone ->
+                                isDone
+                                        ? CompletableFuture.completedStage(null)
+                                        : queue.onLoop(() -> inParts(source, part)));
+    }
+
+    @Override
+    public void compactVersions(Set<NodeId> known, List<VersionVector> others) {
+        var _ = queue.postVoid(() -> replicated.compactVersions(known, others));
+    }
+
+    @Override
+    public CompletionStage<ReplicaState> stateFor(VersionVector seen) {
+        return queue.post(() -> replicated.stateFor(seen));
+    }
+
+    @Override
+    public CompletionStage<Digest> digest() {
+        return queue.post(replicated::digest);
+    }
+
+    @Override
+    public CompletionStage<Set<NodeId>> updateLiveNodes(LiveNodes liveNodes) {
+        return queue.post(
+                        () -> {
+                            replicated.updateLiveNodes(liveNodes, runtime.steadyMillis());
+                            ChangeSource source =
+                                    ChangeSource.Liveness.of(lastLiveNodes, liveNodes);
+                            lastLiveNodes = Optional.of(liveNodes);
+                            return Map.entry(source, replicated.connectionNodes());
+                        })
+                .thenCompose(begun -> update(begun.getKey()).thenApply(_ -> begun.getValue()));
+    }
+
+    private CompletionStage<Void> update(ChangeSource liveness) {
+        return inParts(
+                liveness,
+                () -> replicated.update(NamingStateMachine.PART_MAX, runtime.steadyMillis()));
+    }
+
+    @Override
+    public void onWrites(Consumer<List<Delta>> listener) {
+        this.writeListener = listener;
+    }
+
+    @Override
+    public void onChange(Consumer<List<Delta>> listener) {
+        this.changeListener = listener;
+    }
+}
