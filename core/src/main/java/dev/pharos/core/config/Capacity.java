@@ -26,16 +26,16 @@ public record Capacity(int quota, int contentMax, int aggregatesMax, int aggrega
     /**
      * Group or namespace that a capacity applies to; the group with an empty name is the cluster.
      */
-    public record Subject(Kind kind, String name) implements Comparable<Subject> {
-        private static final Comparator<Subject> ORDER =
-                Comparator.comparing(Subject::kind).thenComparing(Subject::name);
+    public record Scope(Kind kind, String name) implements Comparable<Scope> {
+        private static final Comparator<Scope> ORDER =
+                Comparator.comparing(Scope::kind).thenComparing(Scope::name);
 
         long bytes() {
             return 2 * MemorySize.NODE + MemorySize.of(name);
         }
 
         @Override
-        public int compareTo(Subject other) {
+        public int compareTo(Scope other) {
             return ORDER.compare(this, other);
         }
     }

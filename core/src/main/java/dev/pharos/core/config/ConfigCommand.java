@@ -52,8 +52,8 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
             case ReplaceContents(var replacements, _) -> new ReplaceContents(replacements, millis);
             case PurgeHistory(var before, var keep, _) -> new PurgeHistory(before, keep, millis);
             case TrimHistory(var bytes, var size, _) -> new TrimHistory(bytes, size, millis);
-            case LimitCapacity(var subject, var update, _) ->
-                    new LimitCapacity(subject, update, millis);
+            case LimitCapacity(var scope, var update, _) ->
+                    new LimitCapacity(scope, update, millis);
             case CreateNamespace(var namespace, var name, var desc, _) ->
                     new CreateNamespace(namespace, name, desc, millis);
             case UpdateNamespace(var namespace, var name, var desc, var removed, _) ->
@@ -289,11 +289,11 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     }
 
     /** Sets the capacity of a group or a namespace. */
-    record LimitCapacity(Capacity.Subject subject, Capacity.Update update, long atMillis)
+    record LimitCapacity(Capacity.Scope scope, Capacity.Update update, long atMillis)
             implements ConfigCommand {
         @Override
         public long bytes() {
-            return subject.bytes();
+            return scope.bytes();
         }
 
         @Override
@@ -302,7 +302,7 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
                     FIRST,
                     new Right.Admin("capacities"),
                     Audit.TRAIL,
-                    () -> "limit-capacity " + subject.kind().name() + "=" + subject.name());
+                    () -> "limit-capacity " + scope.kind().name() + "=" + scope.name());
         }
     }
 

@@ -46,7 +46,7 @@ public final class ConfigState {
             new SizedMap<>(total, (_, definition) -> definition.bytes());
     private final ConfigHistory configHistory = new ConfigHistory();
     private final TreeSet<ConfigKey> changed = new TreeSet<>();
-    private SortedMap<Capacity.Subject, Capacity> capacities = Collections.emptySortedMap();
+    private SortedMap<Capacity.Scope, Capacity> capacities = Collections.emptySortedMap();
     private long revision;
     private long lastId;
     private PublicationReceipt receipt = PublicationReceipt.NONE;
@@ -62,7 +62,7 @@ public final class ConfigState {
             List<ConfigView> views,
             List<HistoryRow> history,
             List<NamespaceDefinition> namespaces,
-            SortedMap<Capacity.Subject, Capacity> capacities,
+            SortedMap<Capacity.Scope, Capacity> capacities,
             PublicationReceipt receipt) {
 
         /** Creates a snapshot in which no request has been published. */
@@ -71,7 +71,7 @@ public final class ConfigState {
                 List<ConfigView> views,
                 List<HistoryRow> history,
                 List<NamespaceDefinition> namespaces,
-                SortedMap<Capacity.Subject, Capacity> capacities) {
+                SortedMap<Capacity.Scope, Capacity> capacities) {
             this(counters, views, history, namespaces, capacities, PublicationReceipt.NONE);
         }
 
@@ -167,13 +167,13 @@ public final class ConfigState {
         changed.addAll(configHistory.keys());
         views.clear();
         namespaces.clear();
-        capacities.keySet().forEach(subject -> total.add(-subject.bytes()));
+        capacities.keySet().forEach(scope -> total.add(-scope.bytes()));
         snapshot.views().forEach(view -> views.put(view.key(), view));
         configHistory.restore(snapshot.history(), snapshot.counters().row());
         snapshot.namespaces()
                 .forEach(definition -> namespaces.put(definition.namespace(), definition));
         capacities = snapshot.capacities();
-        capacities.keySet().forEach(subject -> total.add(subject.bytes()));
+        capacities.keySet().forEach(scope -> total.add(scope.bytes()));
         revision = snapshot.counters().revision();
         lastId = snapshot.counters().id();
         receipt = snapshot.receipt();
@@ -238,7 +238,7 @@ public final class ConfigState {
     }
 
     /** Returns the capacities that were set explicitly. */
-    public Map<Capacity.Subject, Capacity> capacities() {
+    public Map<Capacity.Scope, Capacity> capacities() {
         return capacities;
     }
 
@@ -324,12 +324,12 @@ public final class ConfigState {
     }
 
     private ConfigOutcome limit(LimitCapacity limit) {
-        SortedMap<Capacity.Subject, Capacity> now = new TreeMap<>(capacities);
-        if (!now.containsKey(limit.subject())) {
+        SortedMap<Capacity.Scope, Capacity> now = new TreeMap<>(capacities);
+        if (!now.containsKey(limit.scope())) {
             total.add(limit.bytes());
         }
-        Capacity before = now.getOrDefault(limit.subject(), Capacity.STANDARD);
-        now.put(limit.subject(), limit.update().of(before));
+        Capacity before = now.getOrDefault(limit.scope(), Capacity.STANDARD);
+        now.put(limit.scope(), limit.update().of(before));
         capacities = Collections.unmodifiableSortedMap(now);
         return done();
     }

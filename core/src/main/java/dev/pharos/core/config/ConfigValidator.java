@@ -43,7 +43,7 @@ public final class ConfigValidator {
                 .or(() -> tenant(key.namespace()));
     }
 
-    public Optional<Fault> capacity(Capacity.Subject subject) {
+    public Optional<Fault> capacity(Capacity.Scope subject) {
         return switch (subject.kind()) {
             case NAMESPACE -> tenant(new Namespace(subject.name()));
             case GROUP ->

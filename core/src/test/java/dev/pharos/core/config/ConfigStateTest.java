@@ -223,7 +223,7 @@ final class ConfigStateTest {
 
     @Test
     void capacityUpdateKeepsAbsentFields() {
-        Capacity.Subject group = new Capacity.Subject(Capacity.Kind.GROUP, "g");
+        Capacity.Scope group = new Capacity.Scope(Capacity.Kind.GROUP, "g");
         state.apply(new ConfigCommand.LimitCapacity(group, quota(5), 1));
         state.apply(
                 new ConfigCommand.LimitCapacity(

@@ -2,35 +2,60 @@ package dev.pharos.server.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.WRITE;
+import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
-import java.util.Set;
 
 /** Writes small files atomically: readers see the old or the new content, never a part. */
 public final class AtomicFile {
     private AtomicFile() {}
 
+    /** Writes the content of a file that does not exist yet. */
+    public interface Writer {
+        void writeTo(Path file) throws IOException;
+    }
+
+    /**
+     * Replaces a file by a temporary file that {@code writer} fills. This survives a crash of the
+     * process, but not of the machine.
+     */
+    public static void replace(Path file, Path temporary, Writer writer) throws IOException {
+        Files.deleteIfExists(temporary);
+        writer.writeTo(temporary);
+        Files.move(temporary, file, ATOMIC_MOVE);
+    }
+
+    /** Replaces a file through a temporary file whose name ends with {@code .new}. */
+    public static void replace(Path file, Writer writer) throws IOException {
+        replace(file, file.resolveSibling(file.getFileName() + ".new"), writer);
+    }
+
+    /** Replaces a file so that the new content also survives a crash of the machine. */
+    public static void replaceDurably(Path file, Writer writer) throws IOException {
+        replace(
+                file,
+                next -> {
+                    writer.writeTo(next);
+                    FileUtils.sync(next);
+                });
+        FileUtils.sync(requireNonNull(file.toAbsolutePath().getParent()));
+    }
+
     /**
      * Replaces the content of the file {@code name} by a line. Durable on return.
      *
-     * @param attributes of the new file, such as its permissions
+     * @param attributes the attributes of the new file, such as its permissions
      */
     public static void write(Path folder, String name, String line, FileAttribute<?>... attributes)
             throws IOException {
-        Path next = folder.resolve(name + ".new");
-        Files.deleteIfExists(next);
-        try (FileChannel channel = FileChannel.open(next, Set.of(CREATE_NEW, WRITE), attributes)) {
-            channel.write(UTF_8.encode(line + "\n"));
-            channel.force(true);
-        }
-        Files.move(next, folder.resolve(name), ATOMIC_MOVE);
-        FileUtils.sync(folder);
+        replaceDurably(
+                folder.resolve(name),
+                next ->
+                        Files.write(
+                                Files.createFile(next, attributes), (line + "\n").getBytes(UTF_8)));
     }
 
     /** Does the same for a secret: only the user of this process can read the file. */

@@ -52,13 +52,13 @@ public final class HealthCheckScheduler implements LastChecks {
     private final BooleanSupplier leads;
     private final Findings findings;
     private final Executor loop;
-    private final Map<Subject, CheckProgress> progresses = new ConcurrentHashMap<>();
+    private final Map<CheckedInstance, CheckProgress> progresses = new ConcurrentHashMap<>();
     private HealthCheckState.Settings settings = HealthCheckState.Settings.STANDARD;
     private long tick;
     private int runningChecks;
 
     /** One persistent instance. */
-    private record Subject(ServiceName service, Instance.Address address) {}
+    private record CheckedInstance(ServiceName service, Instance.Address address) {}
 
     /** Progress of the checks of one instance. */
     private static final class CheckProgress {
@@ -101,12 +101,12 @@ public final class HealthCheckScheduler implements LastChecks {
 
     /** Starts the checks. The settings are read again every second. */
     public void start(Supplier<HealthCheckState.Settings> plans) {
-        runtime.after(TICK, loop, () -> tick(plans));
+        runtime.every(TICK, loop, () -> tick(plans));
     }
 
     @Override
     public Optional<Check> find(ServiceName service, Instance.Address address) {
-        return Optional.ofNullable(progresses.get(new Subject(service, address)))
+        return Optional.ofNullable(progresses.get(new CheckedInstance(service, address)))
                 .flatMap(progress -> progress.last);
     }
 
@@ -124,7 +124,6 @@ public final class HealthCheckScheduler implements LastChecks {
         }
         progresses.values().removeIf(progress -> progress.seenAtTick != tick);
         reportNotAllowed();
-        runtime.after(TICK, loop, () -> tick(plans));
     }
 
     private void reportNotAllowed() {
@@ -146,15 +145,15 @@ public final class HealthCheckScheduler implements LastChecks {
         if (cluster.checker().type().equals(InstanceCluster.HealthChecker.NONE.type())) {
             return;
         }
-        Subject subject = new Subject(service.name(), instance.address());
-        CheckProgress progress = progresses.computeIfAbsent(subject, _ -> fresh());
+        CheckedInstance checked = new CheckedInstance(service.name(), instance.address());
+        CheckProgress progress = progresses.computeIfAbsent(checked, _ -> fresh());
         progress.seenAtTick = tick;
         progress.healthy = instance.healthy();
         if (settings.enabled()
                 && !progress.running
                 && progress.dueNanos - runtime.nanos() <= 0
                 && runningChecks < RUNNING_MAX) {
-            check(subject, progress, cluster);
+            check(checked, progress, cluster);
         }
     }
 
@@ -165,18 +164,18 @@ public final class HealthCheckScheduler implements LastChecks {
                 runtime.nanos() + Duration.ofMillis(first).toNanos());
     }
 
-    private void check(Subject subject, CheckProgress progress, InstanceCluster cluster) {
-        int port = cluster.useInstancePort() ? subject.address().port() : cluster.checkPort();
+    private void check(CheckedInstance checked, CheckProgress progress, InstanceCluster cluster) {
+        int port = cluster.useInstancePort() ? checked.address().port() : cluster.checkPort();
         long sinceNanos = runtime.nanos();
         runningChecks++;
         progress.running = true;
-        prober.probe(cluster.checker(), subject.address().ip(), port, DEADLINE)
+        prober.probe(cluster.checker(), checked.address().ip(), port, DEADLINE)
                 .whenCompleteAsync(
                         (result, failure) -> {
                             runningChecks--;
                             progress.running = false;
                             if (failure != null) {
-                                LOG.warn("probe failed subject={}", subject, failure);
+                                LOG.warn("probe failed checked={}", checked, failure);
                             }
                             Prober.Outcome outcome =
                                     failure == null
@@ -187,7 +186,7 @@ public final class HealthCheckScheduler implements LastChecks {
                                         Optional.of(new Check(runtime.steadyMillis(), outcome));
                             }
                             handle(
-                                    subject,
+                                    checked,
                                     progress,
                                     outcome.result(),
                                     runtime.nanos() - sinceNanos,
@@ -197,7 +196,7 @@ public final class HealthCheckScheduler implements LastChecks {
     }
 
     private void handle(
-            Subject subject,
+            CheckedInstance checked,
             CheckProgress progress,
             Result result,
             long tookNanos,
@@ -205,8 +204,8 @@ public final class HealthCheckScheduler implements LastChecks {
         if (result == Result.NOT_ALLOWED && !progress.notAllowed) {
             LOG.info(
                     "not checked, outside the allowed networks: service={} instance={}",
-                    subject.service(),
-                    subject.address());
+                    checked.service(),
+                    checked.address());
         }
         progress.notAllowed = result == Result.NOT_ALLOWED;
         HealthCheckState.IntervalBounds intervalBounds =
@@ -217,15 +216,15 @@ public final class HealthCheckScheduler implements LastChecks {
         progress.dueNanos = runtime.nanos() + pause.toNanos();
         boolean lives =
                 progress.healthCheckState.health(settings.threshold()).orElse(progress.healthy);
-        if (lives != progress.healthy && progresses.get(subject) == progress) {
+        if (lives != progress.healthy && progresses.get(checked) == progress) {
             progress.healthy = lives;
             LOG.info(
                     "health service={} instance={} healthy={}",
-                    subject.service(),
-                    subject.address(),
+                    checked.service(),
+                    checked.address(),
                     lives);
             // If the log refuses the command, the next result repeats it.
-            var _ = log.append(new MarkHealth(subject.service(), subject.address(), lives));
+            var _ = log.append(new MarkHealth(checked.service(), checked.address(), lives));
         }
     }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * Repeats notifications that were not acknowledged, after a pause that doubles each time. If a
- * client misses several notifications about the same subject, only one is repeated, because it
+ * client misses several notifications about the same watched, only one is repeated, because it
  * contains the newest state.
  *
  * <p>Thread: only the dispatcher's loop; acknowledgements arrive on any thread.
@@ -32,7 +32,7 @@ final class PushRetries {
     private final Map<PendingRetry, Duration> pauses = new ConcurrentHashMap<>();
 
     /** Service or configuration that clients are notified about. */
-    interface Subject {
+    interface Watched {
         /**
          * Returns whether the client is still subscribed; its acknowledgement may arrive after it
          * has unsubscribed.
@@ -40,8 +40,8 @@ final class PushRetries {
         boolean hasSubscriber(PushChannel channel);
     }
 
-    /** Subject and client of a repeated notification, both compared by identity. */
-    private record PendingRetry(Subject subject, PushChannel channel) {}
+    /** Watched and client of a repeated notification, both compared by identity. */
+    private record PendingRetry(Watched watched, PushChannel channel) {}
 
     /**
      * Metrics of notifications: the time until the acknowledgement, and the number of missing ones.
@@ -55,8 +55,8 @@ final class PushRetries {
         this.meter = meter;
     }
 
-    void cancel(Subject subject, PushChannel channel) {
-        PendingRetry pendingRetry = new PendingRetry(subject, channel);
+    void cancel(Watched watched, PushChannel channel) {
+        PendingRetry pendingRetry = new PendingRetry(watched, channel);
         pauses.remove(pendingRetry);
         due.remove(pendingRetry);
     }
@@ -68,8 +68,8 @@ final class PushRetries {
      * @param resend sends the notification again
      */
     ChangeEvent.Acknowledgement acknowledgement(
-            Subject subject, PushChannel channel, long sinceNanos, Runnable resend) {
-        PendingRetry pendingRetry = new PendingRetry(subject, channel);
+            Watched watched, PushChannel channel, long sinceNanos, Runnable resend) {
+        PendingRetry pendingRetry = new PendingRetry(watched, channel);
         return new ChangeEvent.Acknowledgement() {
             @Override
             public void arrived() {
@@ -95,7 +95,7 @@ final class PushRetries {
     }
 
     private void retry(PendingRetry pendingRetry, Runnable resend) {
-        if (!pendingRetry.subject().hasSubscriber(pendingRetry.channel())
+        if (!pendingRetry.watched().hasSubscriber(pendingRetry.channel())
                 || !due.add(pendingRetry)) {
             return;
         }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 
 /** A configuration with its listeners. Thread: only the dispatcher's loop. */
-final class WatchedConfig implements PushRetries.Subject {
+final class WatchedConfig implements PushRetries.Watched {
     private final Set<PushChannel> watchers = LinkedHashSet.newLinkedHashSet(1);
     private final PushRetries retries;
 

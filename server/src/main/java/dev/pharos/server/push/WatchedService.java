@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A service with its subscribers. Thread: only the dispatcher's loop. */
-final class WatchedService implements PushRetries.Subject {
+final class WatchedService implements PushRetries.Watched {
     /**
      * Changes count as a storm while the time between them is less than this number of shortest
      * windows.

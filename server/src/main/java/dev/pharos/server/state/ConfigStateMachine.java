@@ -71,7 +71,7 @@ public final class ConfigStateMachine implements ConfigReplica {
     private volatile long bytes;
     private volatile long historyBytes;
     private volatile long historySize;
-    private volatile Map<Capacity.Subject, Capacity> capacities = Map.of();
+    private volatile Map<Capacity.Scope, Capacity> capacities = Map.of();
     private volatile boolean announcing = true;
     private volatile CatchUpStatus catchUp = CatchUpStatus.CAUGHT_UP;
 
@@ -299,7 +299,7 @@ public final class ConfigStateMachine implements ConfigReplica {
     }
 
     /** Returns the capacity of a group or namespace. */
-    public Capacity capacity(Capacity.Subject subject) {
+    public Capacity capacity(Capacity.Scope subject) {
         return capacities.getOrDefault(subject, Capacity.STANDARD);
     }
 

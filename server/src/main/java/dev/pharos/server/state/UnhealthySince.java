@@ -13,10 +13,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * node knows only those that it has seen happen. Thread: any.
  */
 final class UnhealthySince {
-    private final Map<Subject, Long> times = new ConcurrentHashMap<>();
+    private final Map<InstanceKey, Long> times = new ConcurrentHashMap<>();
 
-    private record Subject(ServiceName service, String ip, int port) {
-        Subject(ServiceName service, Instance.Address address) {
+    private record InstanceKey(ServiceName service, String ip, int port) {
+        InstanceKey(ServiceName service, Instance.Address address) {
             this(service, address.ip(), address.port());
         }
     }
@@ -25,13 +25,13 @@ final class UnhealthySince {
     void record(PersistentCommand command, long nowMillis) {
         if (command instanceof PersistentCommand.MarkHealth mark) {
             times.compute(
-                    new Subject(mark.service(), mark.target()),
+                    new InstanceKey(mark.service(), mark.target()),
                     (_, since) ->
                             mark.healthy() ? null : Objects.requireNonNullElse(since, nowMillis));
         } else if (command instanceof PersistentCommand.Persist persist) {
-            times.remove(new Subject(persist.service(), persist.instance().address()));
+            times.remove(new InstanceKey(persist.service(), persist.instance().address()));
         } else if (command instanceof PersistentCommand.Unpersist gone) {
-            times.remove(new Subject(gone.service(), gone.ip(), gone.port()));
+            times.remove(new InstanceKey(gone.service(), gone.ip(), gone.port()));
         }
     }
 
@@ -40,6 +40,6 @@ final class UnhealthySince {
     }
 
     Optional<Long> find(ServiceName service, Instance.Address address) {
-        return Optional.ofNullable(times.get(new Subject(service, address)));
+        return Optional.ofNullable(times.get(new InstanceKey(service, address)));
     }
 }

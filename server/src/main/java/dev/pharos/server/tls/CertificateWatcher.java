@@ -1,6 +1,7 @@
 package dev.pharos.server.tls;
 
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import java.io.IOException;
@@ -32,7 +33,7 @@ final class CertificateWatcher implements AutoCloseable {
     private final Findings findings;
     private final String place;
     private volatile TlsContext context;
-    private volatile boolean isClosed;
+    private final RepeatingTimer timer = new RepeatingTimer();
 
     /** Digest of the files that {@link #context} was made of, or that cannot be used. */
     private int known;
@@ -52,7 +53,7 @@ final class CertificateWatcher implements AutoCloseable {
         this.context = TlsContext.load(settings, protocol);
         LOG.info("TLS protocol={} plain={} {}", protocol, settings.isPlainAllowed(), describe());
         checkExpiry();
-        schedule();
+        timer.start(runtime, INTERVAL, runtime.tasks(), this::look);
     }
 
     static CertificateWatcher open(
@@ -67,17 +68,11 @@ final class CertificateWatcher implements AutoCloseable {
 
     @Override
     public void close() {
-        isClosed = true;
-    }
-
-    private void schedule() {
-        runtime.after(INTERVAL, runtime.tasks(), this::look);
+        timer.close();
     }
 
     private void look() {
-        if (isClosed) {
-            return;
-        }
+
         int now = digest();
         // Certificate and key are replaced one after the other, so wait until both stay the same.
         if (now != known && now == seen) {
@@ -86,7 +81,6 @@ final class CertificateWatcher implements AutoCloseable {
         }
         seen = now;
         checkExpiry();
-        schedule();
     }
 
     private void reload() {

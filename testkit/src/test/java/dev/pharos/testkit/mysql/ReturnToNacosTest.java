@@ -124,7 +124,7 @@ final class ReturnToNacosTest {
                         new ConfigCommand.Remove(key("gone"), publication("gone", "").author(), 1),
                         new ConfigCommand.CreateNamespace(new Namespace("n"), "N", "", 1),
                         new ConfigCommand.LimitCapacity(
-                                new Capacity.Subject(Capacity.Kind.GROUP, "g"),
+                                new Capacity.Scope(Capacity.Kind.GROUP, "g"),
                                 new Capacity.Update(
                                         Optional.of(9),
                                         Optional.empty(),

@@ -7,7 +7,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.pharos.core.config.Capacity;
 import dev.pharos.core.config.Capacity.Kind;
-import dev.pharos.core.config.Capacity.Subject;
+import dev.pharos.core.config.Capacity.Scope;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.endpoint.Endpoint;
@@ -33,13 +33,13 @@ public record CapacityEndpoints(CapacityService capacities) implements Endpoints
     private static final String LIMITS = "quota, maxSize, maxAggrCount, maxAggrSize";
 
     /** A namespace takes precedence over a group; in v1 a blank group stands for all. */
-    private static final Param<Optional<Subject>> SUBJECT =
+    private static final Param<Optional<Scope>> SCOPE =
             Param.of(
                     text("namespaceId")
                             .optional()
                             .in(CONFIG_V1, text("tenant").nonBlank().optional()),
                     text("groupName").optional().in(CONFIG_V1, text("group").optional()),
-                    CapacityEndpoints::subject);
+                    CapacityEndpoints::scope);
 
     private static final Param<Optional<Integer>> QUOTA = text("quota").integer().optional();
     private static final Param<Optional<Integer>> SIZE = text("maxSize").integer().optional();
@@ -52,60 +52,58 @@ public record CapacityEndpoints(CapacityService capacities) implements Endpoints
         return List.of(
                 get(USER, "Shows the limits and the usage of a namespace or else of a group")
                         .at(PATHS)
-                        .takes(SUBJECT)
+                        .takes(SCOPE)
                         .immediate(this::read),
                 post(USER, "Sets limits of a namespace or else of a group (administrators)")
                         .at(PATHS)
-                        .takes(SUBJECT, QUOTA, SIZE, PARTS, PART_SIZE)
+                        .takes(SCOPE, QUOTA, SIZE, PARTS, PART_SIZE)
                         .async(this::limit));
     }
 
     private HttpResponse read(Request request) {
-        Subject subject = request.get(SUBJECT).orElse(null);
-        if (subject == null) {
+        Scope scope = request.get(SCOPE).orElse(null);
+        if (scope == null) {
             return missing(request, subjects(request), ResultsV1.NO_DATA);
         }
         Consumer<JsonWriter> members =
                 json ->
                         ConfigJson.capacity(
-                                        json,
-                                        capacities.capacity(subject),
-                                        capacities.usage(subject))
-                                .text(name(request, subject.kind()), subject.name());
+                                        json, capacities.capacity(scope), capacities.usage(scope))
+                                .text(name(request, scope.kind()), scope.name());
         return request.api() == CONFIG_V1
                 ? ConfigResponses.result(200, 200, null, json -> json.object("data", members))
                 : Results.object(members);
     }
 
     private CompletionStage<HttpResponse> limit(Request request) {
-        Subject subject = request.get(SUBJECT).orElse(null);
+        Scope scope = request.get(SCOPE).orElse(null);
         var update =
                 new Capacity.Update(
                         request.get(QUOTA),
                         request.get(SIZE),
                         request.get(PARTS),
                         request.get(PART_SIZE));
-        if (subject == null || update.isEmpty()) {
+        if (scope == null || update.isEmpty()) {
             return completedStage(
                     missing(
                             request,
-                            subject == null ? subjects(request) : LIMITS,
+                            scope == null ? subjects(request) : LIMITS,
                             json -> json.flag("data", false)));
         }
         String message =
                 "successfully updated the capacity information configuration of %s to %s"
-                        .formatted(name(request, subject.kind()), subject.name());
+                        .formatted(name(request, scope.kind()), scope.name());
         HttpResponse done =
                 request.api() == CONFIG_V1
                         ? ConfigResponses.result(200, 200, message, json -> json.flag("data", true))
                         : Results.flag(true);
-        return capacities.limit(request.caller(), subject, update).thenApply(_ -> done);
+        return capacities.limit(request.caller(), scope, update).thenApply(_ -> done);
     }
 
-    private static Optional<Subject> subject(Optional<String> namespace, Optional<String> group) {
+    private static Optional<Scope> scope(Optional<String> namespace, Optional<String> group) {
         return namespace
-                .map(id -> new Subject(Kind.NAMESPACE, Namespace.of(id).id()))
-                .or(() -> group.map(name -> new Subject(Kind.GROUP, name.strip())));
+                .map(id -> new Scope(Kind.NAMESPACE, Namespace.of(id).id()))
+                .or(() -> group.map(name -> new Scope(Kind.GROUP, name.strip())));
     }
 
     private static String name(Request request, Kind kind) {

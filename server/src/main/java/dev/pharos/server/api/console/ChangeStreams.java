@@ -40,16 +40,16 @@ public final class ChangeStreams implements AutoCloseable {
     private static final byte[] ALIVE = ":\n\n".getBytes(UTF_8);
 
     private final NodeRuntime runtime;
-    private final Map<String, Supplier<?>> subjects;
+    private final Map<String, Supplier<?>> topics;
     private final Map<String, Object> seen = new HashMap<>();
     private final Set<Stream> streams = new HashSet<>();
     private boolean isScheduled;
     private boolean isClosed;
 
     /** {@code subjects} gives the state of each, as a value that differs after a change. */
-    public ChangeStreams(NodeRuntime runtime, Map<String, Supplier<?>> subjects) {
+    public ChangeStreams(NodeRuntime runtime, Map<String, Supplier<?>> topics) {
         this.runtime = runtime;
-        this.subjects = Map.copyOf(subjects);
+        this.topics = Map.copyOf(topics);
     }
 
     /** Returns the response for any events, which proxies are asked to pass on at once. */
@@ -67,7 +67,7 @@ public final class ChangeStreams implements AutoCloseable {
                 throw new FaultException(new Fault.Busy("event streams", STREAMS_MAX));
             }
             if (streams.isEmpty()) {
-                subjects.forEach((name, state) -> seen.put(name, state.get()));
+                topics.forEach((name, state) -> seen.put(name, state.get()));
             }
             streams.add(stream);
             if (!isScheduled && !isClosed) {
@@ -91,7 +91,7 @@ public final class ChangeStreams implements AutoCloseable {
             return;
         }
         Set<String> changed = new TreeSet<>();
-        subjects.forEach(
+        topics.forEach(
                 (name, state) -> {
                     Object now = state.get();
                     if (!now.equals(seen.put(name, now))) {

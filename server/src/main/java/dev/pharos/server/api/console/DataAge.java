@@ -41,6 +41,11 @@ public final class DataAge {
 
     /** Starts to look at the leader and the database twice a second. */
     public void start() {
+        sample();
+        runtime.every(INTERVAL, runtime.tasks(), this::sample);
+    }
+
+    private void sample() {
         WriteRefusals now = refusals.get();
         leaderLostNanos = lostSince(leaderLostNanos, now.cluster().isPresent());
         if (now.cluster().isEmpty()) {
@@ -50,7 +55,6 @@ public final class DataAge {
         if (now.database().isEmpty()) {
             hasHadDatabase = true;
         }
-        runtime.after(INTERVAL, runtime.tasks(), this::start);
     }
 
     private OptionalLong lostSince(OptionalLong before, boolean isLost) {

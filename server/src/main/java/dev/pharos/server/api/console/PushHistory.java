@@ -29,7 +29,7 @@ public final class PushHistory {
 
     /** Begins to take samples. */
     public void start() {
-        runtime.after(INTERVAL, runtime.tasks(), this::sample);
+        runtime.every(INTERVAL, runtime.tasks(), this::sample);
     }
 
     /** Returns the pushes in each interval, oldest first. */
@@ -45,6 +45,5 @@ public final class PushHistory {
         if (samples.size() > SAMPLES_MAX) {
             samples.remove();
         }
-        start();
     }
 }

@@ -8,6 +8,7 @@ import dev.pharos.server.api.rpc.RpcCall.Answerer;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Readiness;
+import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.ClusterView.Cluster;
@@ -93,7 +94,7 @@ public final class Redirects implements AutoCloseable {
     private int unreadySteps;
     private int stepClients;
     private int turn;
-    private volatile boolean closed;
+    private final RepeatingTimer timer = new RepeatingTimer();
 
     /** A connected client. */
     interface Client {
@@ -138,20 +139,12 @@ public final class Redirects implements AutoCloseable {
 
     /** Starts to watch the readiness; {@code onChange} is told whether the node is ready. */
     public void start(Consumer<Boolean> onChange) {
-        runtime.after(
-                STEP,
-                runtime.tasks(),
-                () -> {
-                    if (!closed) {
-                        step(onChange);
-                        start(onChange);
-                    }
-                });
+        timer.start(runtime, STEP, runtime.tasks(), () -> step(onChange));
     }
 
     @Override
     public void close() {
-        closed = true;
+        timer.close();
     }
 
     /** Returns how far the move of all clients has come. */

@@ -65,7 +65,7 @@ public final class UdpSubscriptions {
 
     /** Starts to remove expired subscriptions. */
     public void start() {
-        runtime.after(SWEEP, loop, this::sweep);
+        runtime.every(SWEEP, loop, this::sweep);
     }
 
     /** Parses an acknowledgement; its number is text from some clients, a number from others. */
@@ -141,6 +141,5 @@ public final class UdpSubscriptions {
                             }
                             return over;
                         });
-        runtime.after(SWEEP, loop, this::sweep);
     }
 }

@@ -22,6 +22,7 @@ import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.state.StateMachines;
 import java.time.Duration;
@@ -46,7 +47,7 @@ public final class Webhooks implements AutoCloseable {
     private final WebhookSender sender;
     private final long startMillis;
     private @Nullable Runnable work;
-    private volatile boolean closed;
+    private final RepeatingTimer timer = new RepeatingTimer();
 
     /** {@code commands}: the replicated log. */
     public Webhooks(ClientApis apis, StateMachines state, CommandLog commands) {
@@ -78,27 +79,27 @@ public final class Webhooks implements AutoCloseable {
     }
 
     public void start() {
-        runtime.after(INTERVAL, runtime.tasks(), this::tick);
+        timer.start(runtime, INTERVAL, runtime.tasks(), this::tick);
     }
 
     private void tick() {
-        if (closed) {
-            return;
-        }
+
         if (work == null && !log.machine().view().entries().isEmpty()) {
             work = assemble();
         }
         if (work != null) {
             work.run();
         }
-        start();
     }
 
     private Runnable assemble() {
         Settings settings = info.settings();
         // A node that replays its log would send again what was delivered long ago.
         BooleanSupplier leads =
-                () -> !closed && info.view().now().isLeading() && state.staleReason().isEmpty();
+                () ->
+                        !timer.isClosed()
+                                && info.view().now().isLeading()
+                                && state.staleReason().isEmpty();
         var dispatcher = new WebhookDispatcher(log, sender, leads, info.findings());
         var configs = new ConfigEvents(log, state.configs(), services.configBarrier());
         var requests = new RequestEvents(log, state.of(ReviewState.SUBJECT)::view);
@@ -119,6 +120,6 @@ public final class Webhooks implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
+        timer.close();
     }
 }

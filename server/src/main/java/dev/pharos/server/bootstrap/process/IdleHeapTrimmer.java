@@ -83,7 +83,7 @@ public final class IdleHeapTrimmer {
     public static void keepSmall(NodeRuntime nodeRuntime) {
         Runtime runtime = Runtime.getRuntime();
         if (runtime.maxMemory() <= HEAP_MAX || (isOn("UseG1GC") && isOn(CONCURRENT))) {
-            new IdleHeapTrimmer(nodeRuntime, new OfThisProcess(runtime)).scheduleCheck();
+            new IdleHeapTrimmer(nodeRuntime, new OfThisProcess(runtime)).start();
         }
     }
 
@@ -94,8 +94,8 @@ public final class IdleHeapTrimmer {
                         .getValue());
     }
 
-    void scheduleCheck() {
-        nodeRuntime.after(INTERVAL, nodeRuntime.tasks(), this::checkHeap);
+    void start() {
+        nodeRuntime.every(INTERVAL, nodeRuntime.tasks(), this::checkHeap);
     }
 
     private void checkHeap() {
@@ -108,6 +108,5 @@ public final class IdleHeapTrimmer {
             now = heap.used();
         }
         used = now;
-        scheduleCheck();
     }
 }

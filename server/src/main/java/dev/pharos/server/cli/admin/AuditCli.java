@@ -1,8 +1,8 @@
 package dev.pharos.server.cli.admin;
 
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.options.TargetNode;
-import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import java.io.IOException;
 import java.time.Instant;
@@ -20,8 +20,7 @@ import picocli.CommandLine.Option;
         description = "Show who has changed what, newest first.",
         footer = {"", "Examples:", "  pharos audit", "  pharos audit --last 500 --json"})
 public final class AuditCli implements Callable<Integer> {
-    @Mixin private TargetNode target = new TargetNode();
-    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private NodeCommand command = new NodeCommand();
 
     @Option(
             names = "--last",
@@ -34,11 +33,11 @@ public final class AuditCli implements Callable<Integer> {
     public Integer call() throws IOException {
         Map<String, String> page = Map.of("pageNo", "1", "pageSize", String.valueOf(last));
         List<JsonObject> changes =
-                target.node().object("/v3/auth/audit", page).object("data").stream()
+                command.node().object("/v3/auth/audit", page).object("data").stream()
                         .flatMap(data -> data.objects("pageItems").stream())
                         .toList();
-        if (format.json()) {
-            format.print(json -> json.raw("changes", TargetNode.toJsonArray(changes)));
+        if (command.json()) {
+            command.print(json -> json.raw("changes", TargetNode.toJsonArray(changes)));
             return 0;
         }
         TextTable table = new TextTable("TIME", "USER", "ADDRESS", "CHANGE");
@@ -50,7 +49,7 @@ public final class AuditCli implements Callable<Integer> {
                     change.text("ip", ""),
                     change.text("change", ""));
         }
-        table.print(format.out());
+        table.print(command.out());
         return 0;
     }
 }

@@ -2,8 +2,8 @@ package dev.pharos.server.cli.admin;
 
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.options.TargetNode;
-import dev.pharos.server.cli.output.OutputFormat;
 import java.io.IOException;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -28,16 +28,16 @@ public final class DatabaseCli {
             description =
                     "Write this node's copy into the database. What only the database has, or"
                             + " has in a newer version, stays.")
-    int writeBack(@Mixin TargetNode target, @Mixin OutputFormat format) throws IOException {
+    int writeBack(@Mixin NodeCommand command) throws IOException {
         long changes =
-                decide(target, "write-back")
+                decide(command.target(), "write-back")
                         .object("data")
                         .map(data -> data.number("changes", 0))
                         .orElse(0L);
-        if (format.json()) {
-            format.print(json -> json.number("changes", changes));
+        if (command.json()) {
+            command.print(json -> json.number("changes", changes));
         } else {
-            format.out()
+            command.out()
                     .println(
                             "the database has this node's configurations again; changes written: "
                                     + changes);
@@ -49,12 +49,12 @@ public final class DatabaseCli {
             name = "accept-loss",
             description =
                     "Serve what the database has. Each node sets aside the versions that it drops.")
-    int acceptLoss(@Mixin TargetNode target, @Mixin OutputFormat format) throws IOException {
-        decide(target, "accept-loss");
-        if (format.json()) {
-            format.print(json -> json.flag("accepted", true));
+    int acceptLoss(@Mixin NodeCommand command) throws IOException {
+        decide(command.target(), "accept-loss");
+        if (command.json()) {
+            command.print(json -> json.flag("accepted", true));
         } else {
-            format.out()
+            command.out()
                     .println(
                             "the nodes serve what the database has; what they dropped is in the"
                                     + " folder set-aside of their data folders");

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.OpsClient;
-import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.files.AtomicFile;
@@ -104,8 +104,8 @@ public final class EncryptionCli {
     @Command(
             description = "Show whether they are encrypted, and how far a conversion is.",
             footer = {"", "Examples:", "  pharos encryption status --json"})
-    int status(@Mixin TargetNode target, @Mixin OutputFormat format) throws IOException {
-        return report(target.ops().read(PATH, Map.of()), format);
+    int status(@Mixin NodeCommand command) throws IOException {
+        return report(command.ops().read(PATH, Map.of()), command);
     }
 
     @Command(
@@ -114,19 +114,18 @@ public final class EncryptionCli {
                     "Encrypt them with the last key of the file, with their history; again"
                             + " for each new key.",
             footer = {"", "Examples:", "  pharos encryption start"})
-    int start(@Mixin TargetNode target, @Mixin OutputFormat format, @Mixin Timeout timeout)
-            throws IOException {
-        OpsClient ops = target.ops();
+    int start(@Mixin NodeCommand command, @Mixin Timeout timeout) throws IOException {
+        OpsClient ops = command.ops();
         JsonObject begun = ops.change("PUT", PATH, Map.of(), STATUS).object("data").orElseThrow();
         if (begun.flag("database", false)) {
-            format.note(
+            command.note(
                     "pharos: warning: a Nacos on the same tables cannot read these"
                             + " configurations, and gives its clients cipher text; "
                             + ops.command("encryption stop")
                             + " decrypts them");
         }
-        int status = report(awaitEnd(ops, begun, timeout, format), format);
-        format.line(
+        int status = report(awaitEnd(ops, begun, timeout, command), command);
+        command.line(
                 "Not converted: earlier backups and exports, files that a node has set aside"
                         + (begun.flag("database", false)
                                 ? ", and the database's own logs and dumps."
@@ -137,12 +136,11 @@ public final class EncryptionCli {
     @Command(
             description = "Store them in clear again, with their history.",
             footer = {"", "Examples:", "  pharos encryption stop"})
-    int stop(@Mixin TargetNode target, @Mixin OutputFormat format, @Mixin Timeout timeout)
-            throws IOException {
-        OpsClient ops = target.ops();
+    int stop(@Mixin NodeCommand command, @Mixin Timeout timeout) throws IOException {
+        OpsClient ops = command.ops();
         JsonObject begun =
                 ops.change("DELETE", PATH, Map.of(), STATUS).object("data").orElseThrow();
-        return report(awaitEnd(ops, begun, timeout, format), format);
+        return report(awaitEnd(ops, begun, timeout, command), command);
     }
 
     private static JsonObject awaitEnd(

@@ -6,8 +6,7 @@ import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.client.OpsClient;
-import dev.pharos.server.cli.options.TargetNode;
-import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.TextTable;
 import java.io.IOException;
 import java.util.List;
@@ -46,8 +45,8 @@ public final class NamespaceCli {
     @Command(
             description = "List the namespaces, and which are protected.",
             footer = {"", "Examples:", "  pharos namespace list --json"})
-    int list(@Mixin TargetNode target, @Mixin OutputFormat format) throws IOException {
-        OpsClient ops = target.ops();
+    int list(@Mixin NodeCommand command) throws IOException {
+        OpsClient ops = command.ops();
         Map<String, JsonObject> created = new TreeMap<>();
         new StoredConfigs(ops)
                 .namespaces()
@@ -72,8 +71,8 @@ public final class NamespaceCli {
                     String.join(", ", protection.texts("exemptRoles")),
                     checked.contains(id) ? "yes" : "no");
         }
-        format.table(table);
-        format.result(
+        command.table(table);
+        command.result(
                 json ->
                         json.objects(
                                 "namespaces",
@@ -98,8 +97,7 @@ public final class NamespaceCli {
             description = "Create a namespace.",
             footer = {"", "Examples:", "  pharos namespace create prod --name Production"})
     int create(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Option(
                             names = "--name",
                             paramLabel = "TEXT",
@@ -107,14 +105,14 @@ public final class NamespaceCli {
                     Optional<String> name,
             @Parameters(paramLabel = "ID", description = ID) String id)
             throws IOException {
-        NodeClient node = target.node();
+        NodeClient node = command.node();
         node.object(
                 node.send(
                         "/v3/admin/core/namespace",
                         Map.of(),
                         Map.of("namespaceId", id, "namespaceName", name.orElse(id))));
-        format.line("created the namespace " + id);
-        format.result(json -> json.text("namespaceId", id));
+        command.line("created the namespace " + id);
+        command.result(json -> json.text("namespaceId", id));
         return 0;
     }
 
@@ -130,8 +128,7 @@ public final class NamespaceCli {
                 "  pharos namespace protect prod --exempt ''       no role is exempt any more"
             })
     int protect(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Option(
                             names = "--color",
                             paramLabel = "NAME",
@@ -147,7 +144,7 @@ public final class NamespaceCli {
                     @Nullable List<String> roles,
             @Parameters(paramLabel = "ID", description = ID) String id)
             throws IOException {
-        OpsClient ops = target.ops();
+        OpsClient ops = command.ops();
         new StoredConfigs(ops).requireKnown(Namespace.of(id));
         Map<String, String> form = new TreeMap<>(Map.of("namespaceId", id));
         color.ifPresent(name -> form.put("color", name));
@@ -159,9 +156,9 @@ public final class NamespaceCli {
                         .object("data")
                         .map(data -> data.texts("notices"))
                         .orElse(List.of());
-        format.line("protected " + id + ": changes need a request that a second user approves");
-        notices.forEach(notice -> format.line("- " + notice));
-        format.result(
+        command.line("protected " + id + ": changes need a request that a second user approves");
+        notices.forEach(notice -> command.line("- " + notice));
+        command.result(
                 json ->
                         json.text("namespaceId", id)
                                 .flag("protected", true)
@@ -173,13 +170,11 @@ public final class NamespaceCli {
             description = "Allow direct writes in a namespace again.",
             footer = {"", "Examples:", "  pharos namespace unprotect prod"})
     int unprotect(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
-            @Parameters(paramLabel = "ID", description = ID) String id)
+            @Mixin NodeCommand command, @Parameters(paramLabel = "ID", description = ID) String id)
             throws IOException {
-        target.ops().change("DELETE", PROTECTION, Map.of("namespaceId", id), "namespace list");
-        format.line(id + " is no longer protected: changes need no approval");
-        format.result(json -> json.text("namespaceId", id).flag("protected", false));
+        command.ops().change("DELETE", PROTECTION, Map.of("namespaceId", id), "namespace list");
+        command.line(id + " is no longer protected: changes need no approval");
+        command.result(json -> json.text("namespaceId", id).flag("protected", false));
         return 0;
     }
 
@@ -195,24 +190,23 @@ public final class NamespaceCli {
                 "  pharos namespace check-syntax test --off"
             })
     int checkSyntax(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Option(names = "--off", description = "Accept any content again.") boolean isOff,
             @Parameters(paramLabel = "ID", description = ID) String id)
             throws IOException {
-        target.ops()
+        command.ops()
                 .change(
                         isOff ? "DELETE" : "PUT",
                         SYNTAX_CHECK,
                         Map.of("namespaceId", id),
                         "namespace list");
-        format.line(
+        command.line(
                 isOff
                         ? id + " no longer checks the syntax of direct writes"
                         : id
                                 + " now refuses contents that do not parse, on every API. Stored"
                                 + " contents stay as they are");
-        format.result(json -> json.text("namespaceId", id).flag("checksSyntax", !isOff));
+        command.result(json -> json.text("namespaceId", id).flag("checksSyntax", !isOff));
         return 0;
     }
 

@@ -2,7 +2,7 @@ package dev.pharos.server.cli.admin;
 
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
-import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
@@ -78,8 +78,8 @@ public final class UserCli {
     }
 
     @Command(description = "List all users with their roles.")
-    int list(@Mixin TargetNode target, @Mixin OutputFormat format) throws IOException {
-        NodeClient node = target.node();
+    int list(@Mixin NodeCommand command) throws IOException {
+        NodeClient node = command.node();
         Map<String, List<String>> users = new TreeMap<>();
         Map<String, String> all = Map.of("search", "accurate");
         for (JsonObject user : node.pages(USERS, all, "pageItems")) {
@@ -89,8 +89,8 @@ public final class UserCli {
             users.computeIfAbsent(role.text("username", ""), _ -> new ArrayList<>())
                     .add(role.text("role", ""));
         }
-        if (format.json()) {
-            format.print(
+        if (command.json()) {
+            command.print(
                     json ->
                             json.array(
                                     "users",
@@ -105,15 +105,14 @@ public final class UserCli {
         } else {
             TextTable table = new TextTable("USER", "ROLES");
             users.forEach((name, roles) -> table.row(name, String.join(", ", roles)));
-            table.print(format.out());
+            table.print(command.out());
         }
         return 0;
     }
 
     @Command(description = "Add a user, and print the password.")
     int add(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Mixin Password password,
             @Parameters(paramLabel = "NAME") String name,
             @Option(names = "--admin", description = "Make the user an administrator.")
@@ -124,7 +123,7 @@ public final class UserCli {
                             description = "Give the user this role; can be repeated.")
                     List<String> roles)
             throws IOException {
-        NodeClient node = target.node();
+        NodeClient node = command.node();
         String chosen = password.choose();
         expect(node, node.send(USERS, Map.of(), Map.of("username", name, "password", chosen)));
         List<String> granted = new ArrayList<>(roles == null ? List.of() : roles);
@@ -140,41 +139,37 @@ public final class UserCli {
                 throw node.refused(response);
             }
         }
-        password.print(format, name, chosen);
+        password.print(command, name, chosen);
         return 0;
     }
 
     @Command(description = "Give a user a new password, and print it.")
     int reset(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Mixin Password password,
             @Parameters(paramLabel = "NAME") String name)
             throws IOException {
-        NodeClient node = target.node();
+        NodeClient node = command.node();
         String chosen = password.choose();
         expect(node, node.put(USERS, Map.of("username", name, "newPassword", chosen)));
-        password.print(format, name, chosen);
+        password.print(command, name, chosen);
         return 0;
     }
 
     @Command(description = "Remove a user. The last administrator cannot be removed.")
-    int remove(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
-            @Parameters(paramLabel = "NAME") String name)
+    int remove(@Mixin NodeCommand command, @Parameters(paramLabel = "NAME") String name)
             throws IOException {
-        NodeClient node = target.node();
+        NodeClient node = command.node();
         Map<String, String> same = Map.of("search", "accurate", "username", name);
         if (node.pages(USERS, same, "pageItems").isEmpty()) {
-            format.err().println("pharos: there is no user " + name);
+            command.err().println("pharos: there is no user " + name);
             return ExitCodes.NEGATIVE;
         }
         expect(node, node.delete(USERS, Map.of("username", name)));
-        if (format.json()) {
-            format.print(json -> json.text("removed", name));
+        if (command.json()) {
+            command.print(json -> json.text("removed", name));
         } else {
-            format.out().println("removed user " + name);
+            command.out().println("removed user " + name);
         }
         return 0;
     }

@@ -2,6 +2,7 @@ package dev.pharos.server.cli.admin;
 
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.options.TargetNode;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
@@ -102,10 +103,10 @@ public final class WebhookCli {
     }
 
     @Command(description = "List all webhooks with the state of their deliveries.")
-    int list(@Mixin TargetNode target, @Mixin OutputFormat format) throws IOException {
-        List<JsonObject> webhooks = target.node().object(PATH, Map.of()).objects("data");
-        if (format.json()) {
-            format.print(json -> json.raw("webhooks", TargetNode.toJsonArray(webhooks)));
+    int list(@Mixin NodeCommand command) throws IOException {
+        List<JsonObject> webhooks = command.node().object(PATH, Map.of()).objects("data");
+        if (command.json()) {
+            command.print(json -> json.raw("webhooks", TargetNode.toJsonArray(webhooks)));
             return 0;
         }
         TextTable table =
@@ -134,7 +135,7 @@ public final class WebhookCli {
                     (time(one.number("lastFailureAt", 0)) + " " + one.text("lastFailure", ""))
                             .strip());
         }
-        table.print(format.out());
+        table.print(command.out());
         return 0;
     }
 
@@ -144,21 +145,19 @@ public final class WebhookCli {
 
     @Command(description = "Add a webhook.")
     int add(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Mixin Values values,
             @Parameters(paramLabel = "NAME") String name,
             @Parameters(paramLabel = "URL", description = URL) String url)
             throws IOException {
-        NodeClient node = target.node();
+        NodeClient node = command.node();
         node.object(node.send(PATH, Map.of(), values.form(name, url)));
-        return done(format, "added", name);
+        return done(command, "added", name);
     }
 
     @Command(description = "Change the given values of a webhook; the others stay.")
     int change(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Mixin Values values,
             @Parameters(paramLabel = "NAME") String name,
             @Option(names = "--url", paramLabel = "URL", description = URL) @Nullable String url,
@@ -169,45 +168,39 @@ public final class WebhookCli {
         if (dropsSecret && form.put("secret", "") != null) {
             throw new IOException("--no-secret and --secret-stdin exclude each other");
         }
-        NodeClient node = target.node();
+        NodeClient node = command.node();
         node.object(node.put(PATH, form));
-        return done(format, "changed", name);
+        return done(command, "changed", name);
     }
 
     @Command(description = "Remove a webhook, with the events that wait for it.")
-    int remove(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
-            @Parameters(paramLabel = "NAME") String name)
+    int remove(@Mixin NodeCommand command, @Parameters(paramLabel = "NAME") String name)
             throws IOException {
-        NodeClient node = target.node();
+        NodeClient node = command.node();
         if (node.object(PATH, Map.of()).objects("data").stream()
                 .noneMatch(one -> one.text("name", "").equals(name))) {
-            format.err().println("pharos: there is no webhook " + name);
+            command.err().println("pharos: there is no webhook " + name);
             return ExitCodes.NEGATIVE;
         }
         node.object(node.delete(PATH, Map.of("name", name)));
-        return done(format, "removed", name);
+        return done(command, "removed", name);
     }
 
     @Command(description = "Send a test message now; exits with 1 if it is not accepted.")
-    int test(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
-            @Parameters(paramLabel = "NAME") String name)
+    int test(@Mixin NodeCommand command, @Parameters(paramLabel = "NAME") String name)
             throws IOException {
-        NodeClient node = target.node();
+        NodeClient node = command.node();
         JsonObject result =
                 node.object(node.send(PATH + "/test", Map.of(), Map.of("name", name)))
                         .object("data")
                         .orElseThrow(() -> new IOException("the answer of the node has no result"));
         boolean isDelivered = result.flag("delivered", false);
-        if (format.json()) {
-            format.print(json -> json.members(result));
+        if (command.json()) {
+            command.print(json -> json.members(result));
         } else if (isDelivered) {
-            format.out().println("the receiver of " + name + " has accepted the message");
+            command.out().println("the receiver of " + name + " has accepted the message");
         } else {
-            format.err().println("pharos: not delivered: " + result.text("failure", ""));
+            command.err().println("pharos: not delivered: " + result.text("failure", ""));
         }
         return isDelivered ? 0 : ExitCodes.NEGATIVE;
     }

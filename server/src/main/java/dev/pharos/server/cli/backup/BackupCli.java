@@ -2,9 +2,8 @@ package dev.pharos.server.cli.backup;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.options.StartOptions;
-import dev.pharos.server.cli.options.TargetNode;
-import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.settings.LoadedSettings;
@@ -50,8 +49,7 @@ import picocli.CommandLine.Parameters;
 public final class BackupCli implements Callable<Integer> {
     private static final String PATH = "/v1/pharos/backup";
 
-    @Mixin private TargetNode target = new TargetNode();
-    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private NodeCommand command = new NodeCommand();
 
     @Parameters(paramLabel = "FILE", description = "The backup file to write.")
     private Path file = Path.of("");
@@ -88,8 +86,8 @@ public final class BackupCli implements Callable<Integer> {
             FileUtils.sync(part);
             Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
             backupSummary.requireComplete("what was backed up into " + file);
-            backupSummary.print(format, "backed up", file);
-            left.ifPresent(entries -> format.err().println(ofMember(backupSummary, entries)));
+            backupSummary.print(command, "backed up", file);
+            left.ifPresent(entries -> command.err().println(ofMember(backupSummary, entries)));
             return 0;
         } finally {
             Files.deleteIfExists(part);
@@ -113,17 +111,18 @@ public final class BackupCli implements Callable<Integer> {
      * from a running node or a standalone one.
      */
     private OptionalLong write(Path part) throws IOException {
-        if (target.isNamed() || !Files.isDirectory(target.data().resolve("raft"))) {
-            target.node().download(PATH, part);
+        if (command.target().isNamed()
+                || !Files.isDirectory(command.target().data().resolve("raft"))) {
+            command.node().download(PATH, part);
             return OptionalLong.empty();
         }
-        try (DataFolder folder = DataFolder.open(target.data())) {
+        try (DataFolder folder = DataFolder.open(command.target().data())) {
             return read(folder, part);
         } catch (FindingException e) {
             if (!DataFolder.isTaken(e)) {
                 throw e;
             }
-            target.node().download(PATH, part);
+            command.node().download(PATH, part);
             return OptionalLong.empty();
         }
     }

@@ -5,6 +5,7 @@ import dev.pharos.server.cli.change.ConfigOptions;
 import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.options.TargetNode;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
@@ -66,19 +67,18 @@ public final class ConfigCli {
                 "  pharos config get app.yaml --group shop > app.yaml",
                 "  pharos config get app.yaml --group shop --namespace dev --json"
             })
-    int get(@Mixin TargetNode target, @Mixin OutputFormat format, @Mixin ConfigOptions options)
-            throws IOException {
-        Optional<JsonObject> found = find(target.node(), options);
+    int get(@Mixin NodeCommand command, @Mixin ConfigOptions options) throws IOException {
+        Optional<JsonObject> found = find(command.node(), options);
         if (found.isEmpty()) {
-            format.err().println("pharos: there is no configuration " + options);
-            new GrayWarnings(target.ops()).of(options.key()).forEach(format::note);
+            command.err().println("pharos: there is no configuration " + options);
+            new GrayWarnings(command.ops()).of(options.key()).forEach(command::note);
             return ExitCodes.NEGATIVE;
         }
-        if (format.json()) {
-            format.out().println(found.get().json());
+        if (command.json()) {
+            command.out().println(found.get().json());
         } else {
-            format.out().print(found.get().text("content", ""));
-            format.out().flush();
+            command.out().print(found.get().text("content", ""));
+            command.out().flush();
         }
         return 0;
     }
@@ -93,8 +93,7 @@ public final class ConfigCli {
                 "  pharos config list --group 'shop*' --data-id '*.yaml' --json"
             })
     int list(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Option(names = "--data-id", defaultValue = "*", paramLabel = "NAME") String dataId,
             @Option(names = "--group", defaultValue = "*", paramLabel = "NAME") String group,
             @Option(names = "--namespace", defaultValue = "", paramLabel = "ID") String namespace)
@@ -102,14 +101,14 @@ public final class ConfigCli {
         Map<String, String> search = new HashMap<>();
         search.putAll(
                 Map.of("search", "blur", "dataId", dataId, "group", group, "tenant", namespace));
-        if (!format.json()) {
+        if (!command.json()) {
             search.putAll(Map.of("withContent", "false", "pageSize", LINES_A_PAGE));
         }
-        OpsClient ops = target.ops();
+        OpsClient ops = command.ops();
         List<JsonObject> found = ops.node().pages(CONFIGS, search, "pageItems");
         List<JsonObject> grays = grays(ops, search);
-        if (format.json()) {
-            format.print(
+        if (command.json()) {
+            command.print(
                     json ->
                             json.raw("configs", TargetNode.toJsonArray(found))
                                     .raw("grays", TargetNode.toJsonArray(grays)));
@@ -145,8 +144,8 @@ public final class ConfigCli {
                     "-",
                     "only " + String.join(",", one.texts("grayNames")));
         }
-        table.print(format.out());
-        grayOnly.forEach(one -> explainGrayOnly(ops, format, one));
+        table.print(command.out());
+        grayOnly.forEach(one -> explainGrayOnly(ops, command, one));
         return 0;
     }
 
@@ -182,16 +181,15 @@ public final class ConfigCli {
     @Command(
             description = "List the history of a configuration, newest first.",
             footer = {"", "Examples:", "  pharos config history app.yaml --group shop"})
-    int history(@Mixin TargetNode target, @Mixin OutputFormat format, @Mixin ConfigOptions options)
-            throws IOException {
+    int history(@Mixin NodeCommand command, @Mixin ConfigOptions options) throws IOException {
         List<JsonObject> rows =
-                target.node()
+                command.node()
                         .pages(
                                 HISTORY,
                                 options.toParameters(Map.of("search", "accurate")),
                                 "pageItems");
-        if (format.json()) {
-            format.print(json -> json.raw("history", TargetNode.toJsonArray(rows)));
+        if (command.json()) {
+            command.print(json -> json.raw("history", TargetNode.toJsonArray(rows)));
             return 0;
         }
         TextTable table = new TextTable("ID", "TIME", "CHANGE", "BY", "FROM", "KIND");
@@ -204,7 +202,7 @@ public final class ConfigCli {
                     row.text("srcIp", "-"),
                     row.text("publishType", ""));
         }
-        table.print(format.out());
+        table.print(command.out());
         return 0;
     }
 

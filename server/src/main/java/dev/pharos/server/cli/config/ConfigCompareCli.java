@@ -2,9 +2,8 @@ package dev.pharos.server.cli.config;
 
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.OpsClient;
-import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
-import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
@@ -31,8 +30,7 @@ import picocli.CommandLine.Option;
             "  pharos config compare --from test --to prod --group shop --diff"
         })
 final class ConfigCompareCli implements Callable<Integer> {
-    @Mixin private TargetNode target = new TargetNode();
-    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private NodeCommand command = new NodeCommand();
     @Mixin private NamespacePair namespaces = new NamespacePair();
 
     @Option(names = "--diff", description = "Show the lines: - is in --to, + is in --from.")
@@ -40,7 +38,7 @@ final class ConfigCompareCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        OpsClient ops = target.ops();
+        OpsClient ops = command.ops();
         List<JsonObject> all = namespaces.compare(ops);
         List<JsonObject> pairs =
                 all.stream().filter(one -> !one.text("state", "").equals("same")).toList();
@@ -51,16 +49,16 @@ final class ConfigCompareCli implements Callable<Integer> {
             if (showsLines) {
                 List<String> lines = namespaces.diff(ops, pair);
                 diffs.put(Words.name(pair), lines);
-                format.line("=== " + Words.name(pair) + ": " + namespaces.state(pair));
-                lines.forEach(format::line);
+                command.line("=== " + Words.name(pair) + ": " + namespaces.state(pair));
+                lines.forEach(command::line);
             }
         }
         if (!showsLines && !pairs.isEmpty()) {
-            format.table(table);
+            command.table(table);
         }
-        format.line(pairs.size() + " different, " + (all.size() - pairs.size()) + " equal");
+        command.line(pairs.size() + " different, " + (all.size() - pairs.size()) + " equal");
         if (pairs.stream().anyMatch(one -> one.has("source"))) {
-            format.line(
+            command.line(
                     "to copy some: "
                             + ops.command(
                                     "config promote --from "
@@ -69,7 +67,7 @@ final class ConfigCompareCli implements Callable<Integer> {
                                             + Words.quoted(namespaces.to().id())
                                             + " DATA_ID..."));
         }
-        format.result(
+        command.result(
                 json ->
                         json.flag("same", pairs.isEmpty())
                                 .objects(

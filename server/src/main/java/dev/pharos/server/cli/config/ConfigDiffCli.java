@@ -5,9 +5,8 @@ import dev.pharos.server.cli.change.ConfigOptions;
 import dev.pharos.server.cli.change.ContentFile;
 import dev.pharos.server.cli.change.LineDiff;
 import dev.pharos.server.cli.client.NodeClient;
-import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
-import dev.pharos.server.cli.output.OutputFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,8 +34,7 @@ import picocli.CommandLine.Parameters;
             "  pharos config diff app.yaml app.yaml --group shop    what a put would change"
         })
 final class ConfigDiffCli implements Callable<Integer> {
-    @Mixin private TargetNode target = new TargetNode();
-    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private NodeCommand command = new NodeCommand();
     @Mixin private ConfigOptions options = new ConfigOptions();
     @Mixin private ContentFile content = new ContentFile();
 
@@ -55,16 +53,16 @@ final class ConfigDiffCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        NodeClient node = target.node();
+        NodeClient node = command.node();
         String now = ConfigCli.find(node, options).map(one -> one.text("content", "")).orElse("");
         List<String> lines =
                 file.toString().isEmpty()
                         ? LineDiff.between(before(node), now)
                         : LineDiff.between(now, content.read(file));
-        if (format.json()) {
-            format.print(json -> json.flag("same", lines.isEmpty()).texts("lines", lines));
+        if (command.json()) {
+            command.print(json -> json.flag("same", lines.isEmpty()).texts("lines", lines));
         } else {
-            lines.forEach(format::line);
+            lines.forEach(command::line);
         }
         return lines.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }

@@ -14,9 +14,8 @@ import dev.pharos.server.cli.change.RequestText;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.change.WaitOptions;
 import dev.pharos.server.cli.client.OpsClient;
-import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
-import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.config.ConfigTypes;
 import java.io.IOException;
@@ -49,8 +48,7 @@ import picocli.CommandLine.Parameters;
 final class ConfigGrayCli implements Callable<Integer> {
     private static final String GRAY = "/config/gray";
 
-    @Mixin private TargetNode target = new TargetNode();
-    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private NodeCommand command = new NodeCommand();
     @Mixin private ConfigOptions options = new ConfigOptions();
     @Mixin private ContentFile content = new ContentFile();
     @Mixin private GrayOptions gray = new GrayOptions();
@@ -94,7 +92,7 @@ final class ConfigGrayCli implements Callable<Integer> {
             throw new IOException("--tag needs --promote or --stop");
         }
         waiting.requirePublication(ends || !rule.isEmpty(), "this only shows the gray releases");
-        OpsClient ops = target.ops();
+        OpsClient ops = command.ops();
         Map<String, String> form = OpsClient.parameters(options.key());
         if (!ends && rule.isEmpty()) {
             return show(ops, ops.readConsole(GRAY, form).objects("data"));
@@ -103,7 +101,7 @@ final class ConfigGrayCli implements Callable<Integer> {
         tag.ifPresent(name -> form.put("name", "tag_" + name));
         DeliveryWait wait = DeliveryWait.ofListeners(ops, options.key());
         if (!hasFile() && !exists(ops)) {
-            format.note(
+            command.note(
                     "pharos: "
                             + options
                             + " has no such gray release ("
@@ -119,8 +117,8 @@ final class ConfigGrayCli implements Callable<Integer> {
             if (promotes) {
                 form.put("force", String.valueOf(isForced));
                 ops.change("POST", GRAY + "/promote", form, words());
-                format.line("published the gray release of " + options + " for all clients");
-                new GrayWarnings(ops).of(options.key()).forEach(format::note);
+                command.line("published the gray release of " + options + " for all clients");
+                new GrayWarnings(ops).of(options.key()).forEach(command::note);
                 Optional<ConfigContent> promoted =
                         waiting.isWanted()
                                 ? new StoredConfigs(ops).find(options.key())
@@ -134,7 +132,7 @@ final class ConfigGrayCli implements Callable<Integer> {
         }
         return waiting.finish(
                 wait,
-                format,
+                command,
                 json ->
                         json.text(
                                 "gray",
@@ -151,13 +149,13 @@ final class ConfigGrayCli implements Callable<Integer> {
 
     private void stop(OpsClient ops, Map<String, String> form) throws IOException {
         ops.change("DELETE", GRAY, form, words());
-        format.line("stopped the gray release of " + options);
+        command.line("stopped the gray release of " + options);
         if (new StoredConfigs(ops).find(options.key()).isEmpty()) {
-            format.note(
+            command.note(
                     "pharos: warning: the configuration has no content for all clients, so the"
                             + " former gray clients now get no content");
         }
-        new GrayWarnings(ops).of(options.key()).forEach(format::note);
+        new GrayWarnings(ops).of(options.key()).forEach(command::note);
     }
 
     private void release(OpsClient ops, Map<String, String> form) throws IOException {
@@ -174,7 +172,7 @@ final class ConfigGrayCli implements Callable<Integer> {
                         "not released: " + file + " " + problem.get() + " (--force accepts it)");
             }
             if (published.isEmpty()) {
-                format.note(
+                command.note(
                         "pharos: warning: there is no configuration "
                                 + options
                                 + " for the other clients");
@@ -182,14 +180,14 @@ final class ConfigGrayCli implements Callable<Integer> {
             form.put("content", text);
         }
         ops.change("PUT", GRAY, form, words());
-        format.line("released " + options + " to " + gray.clients());
+        command.line("released " + options + " to " + gray.clients());
         printNext(ops, false);
     }
 
     private int show(OpsClient ops, List<JsonObject> releases) throws IOException {
-        format.result(json -> json.objects("grays", releases, JsonWriter::members));
+        command.result(json -> json.objects("grays", releases, JsonWriter::members));
         if (releases.isEmpty()) {
-            format.line(
+            command.line(
                     options
                             + " has no gray release (FILE with --percent N or --address IP starts"
                             + " one)");
@@ -199,29 +197,29 @@ final class ConfigGrayCli implements Callable<Integer> {
                 new StoredConfigs(ops).find(options.key()).map(ConfigContent::text).orElse("");
         for (JsonObject one : releases) {
             String rule = one.text("rule", "");
-            format.line(
+            command.line(
                     "=== for "
                             + (one.text("kind", "").equals("tag")
                                     ? "--tag " + rule
                                     : RequestText.rule(rule))
                             + ", since "
                             + Words.time(one.number("modifyTime", 0)));
-            LineDiff.between(published, one.text("content", "")).forEach(format::line);
+            LineDiff.between(published, one.text("content", "")).forEach(command::line);
         }
         printNext(ops, ops.needsApproval(options.key().namespace()));
         return 0;
     }
 
     private void printNext(OpsClient ops, boolean needsApproval) {
-        format.line("Next:");
+        command.line("Next:");
         if (needsApproval) {
-            format.line("  " + ops.command("request gray ID --percent N"));
-            format.line("  " + ops.command("request publish ID"));
-            format.line("  " + ops.command(words() + " --stop"));
+            command.line("  " + ops.command("request gray ID --percent N"));
+            command.line("  " + ops.command("request publish ID"));
+            command.line("  " + ops.command(words() + " --stop"));
             return;
         }
         for (String step : List.of("--percent N", "--promote", "--stop")) {
-            format.line("  " + ops.command(words() + " " + step));
+            command.line("  " + ops.command(words() + " " + step));
         }
     }
 

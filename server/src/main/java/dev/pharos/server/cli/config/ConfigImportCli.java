@@ -7,8 +7,7 @@ import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.change.ApplyOptions;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.OpsClient;
-import dev.pharos.server.cli.options.TargetNode;
-import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.TextTable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,8 +41,7 @@ final class ConfigImportCli implements Callable<Integer> {
     private static final int ZIP_BYTES_MAX = 100 << 20;
     private static final List<String> POLICIES = List.of("abort", "skip", "overwrite");
 
-    @Mixin private TargetNode target = new TargetNode();
-    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private NodeCommand command = new NodeCommand();
     @Mixin private ApplyOptions apply = new ApplyOptions();
 
     @Parameters(paramLabel = "ZIP", description = "The exported file.")
@@ -71,7 +69,7 @@ final class ConfigImportCli implements Callable<Integer> {
             throw new IOException(file + " is too large (expected: at most 100 MB)");
         }
         byte[] zip = Files.readAllBytes(file);
-        OpsClient ops = target.ops();
+        OpsClient ops = command.ops();
         Namespace namespace = Namespace.of(namespaceId);
         new StoredConfigs(ops).requireCreated(namespace);
         Map<String, String> query =
@@ -85,7 +83,7 @@ final class ConfigImportCli implements Callable<Integer> {
         Consumer<JsonWriter> shown = json -> json.members(preview);
         show(preview, namespace);
         if (count(preview, "stop") + count(preview, "refuse") > 0) {
-            format.result(shown);
+            command.result(shown);
             throw new IOException(
                     "nothing was imported: "
                             + (count(preview, "stop") > 0
@@ -96,7 +94,7 @@ final class ConfigImportCli implements Callable<Integer> {
         }
         boolean differs = count(preview, "create") + count(preview, "overwrite") > 0;
         if (!differs || apply.onlyShows()) {
-            return apply.shown(differs, format, shown);
+            return apply.shown(differs, command, shown);
         }
         if (apply.applies()) {
             ops.requireUnprotected(namespace, ApplyOptions.REQUEST_INSTEAD);
@@ -113,7 +111,7 @@ final class ConfigImportCli implements Callable<Integer> {
                         .toList();
         query.putAll(apply.force().parameters(keys, Map.of()));
         JsonObject made = ops.upload("/request/import", query, zip);
-        return apply.report(ops, apply.applies() ? publish(ops, made) : made, format, shown);
+        return apply.report(ops, apply.applies() ? publish(ops, made) : made, command, shown);
     }
 
     private static JsonObject publish(OpsClient ops, JsonObject request) throws IOException {
@@ -137,19 +135,19 @@ final class ConfigImportCli implements Callable<Integer> {
                                         one.text("dataId", ""),
                                         one.text("action", ""),
                                         one.text("reason", "")));
-        format.table(table);
+        command.table(table);
         for (String list : List.of("unrecognizedData", "ignoredData", "convertedData")) {
             String what = list.equals("convertedData") ? "converted " : "left out ";
             preview.objects(list)
                     .forEach(
                             one ->
-                                    format.note(
+                                    command.note(
                                             what
                                                     + one.text("itemName", "")
                                                     + ": "
                                                     + one.text("reason", "")));
         }
-        format.line(
+        command.line(
                 "into "
                         + namespace.id()
                         + ": "

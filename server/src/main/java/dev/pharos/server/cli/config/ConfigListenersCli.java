@@ -7,9 +7,8 @@ import dev.pharos.server.cli.change.ConfigOptions;
 import dev.pharos.server.cli.change.DeliveryWait;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.OpsClient;
-import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
-import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -31,17 +30,16 @@ import picocli.CommandLine.Mixin;
 final class ConfigListenersCli implements Callable<Integer> {
     private static final int PAGE = 500;
 
-    @Mixin private TargetNode target = new TargetNode();
-    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private NodeCommand command = new NodeCommand();
     @Mixin private ConfigOptions options = new ConfigOptions();
 
     @Override
     public Integer call() throws IOException {
-        OpsClient ops = target.ops();
+        OpsClient ops = command.ops();
         JsonObject delivery = ops.read("/config/delivery", OpsClient.parameters(options.key()));
         Optional<String> md5 = new StoredConfigs(ops).find(options.key()).map(ConfigContent::md5);
         if (md5.isEmpty()) {
-            format.note("pharos: there is no configuration " + options);
+            command.note("pharos: there is no configuration " + options);
         }
         List<JsonObject> listeners = listeners(ops);
         if (!listeners.isEmpty()) {
@@ -68,10 +66,10 @@ final class ConfigListenersCli implements Callable<Integer> {
                                                 ? "a gray release"
                                                 : "another content");
             }
-            format.table(table);
+            command.table(table);
         }
-        DeliveryWait.describe(delivery).forEach(format::line);
-        format.result(
+        DeliveryWait.describe(delivery).forEach(command::line);
+        command.result(
                 json -> json.members(delivery).objects("clients", listeners, JsonWriter::members));
         return md5.isPresent() && DeliveryWait.isComplete(delivery) ? 0 : ExitCodes.NEGATIVE;
     }

@@ -7,8 +7,7 @@ import dev.pharos.server.cli.change.ApplyOptions;
 import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.client.Edit;
 import dev.pharos.server.cli.client.OpsClient;
-import dev.pharos.server.cli.options.TargetNode;
-import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
@@ -41,8 +40,7 @@ import picocli.CommandLine.Parameters;
             "  pharos config promote --from test --to prod --all --request 'Release 2.4'"
         })
 final class ConfigPromoteCli implements Callable<Integer> {
-    @Mixin private TargetNode target = new TargetNode();
-    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private NodeCommand command = new NodeCommand();
     @Mixin private NamespacePair namespaces = new NamespacePair();
     @Mixin private ApplyOptions apply = new ApplyOptions();
 
@@ -63,7 +61,7 @@ final class ConfigPromoteCli implements Callable<Integer> {
                     "which configurations? (expected: either data IDs or --all; config compare"
                             + " lists them)");
         }
-        OpsClient ops = target.ops();
+        OpsClient ops = command.ops();
         List<JsonObject> sources =
                 namespaces.compare(ops).stream().filter(one -> one.has("source")).toList();
         List<JsonObject> pairs =
@@ -71,15 +69,15 @@ final class ConfigPromoteCli implements Callable<Integer> {
                         .filter(one -> !one.text("state", "").equals("same"))
                         .toList();
         List<Edit> edits = new ArrayList<>();
-        Progress progress = new Progress(format.err()).of("comparing");
+        Progress progress = new Progress(command.err()).of("comparing");
         for (JsonObject pair : pairs) {
-            if (!format.json()) {
-                format.line(
+            if (!command.json()) {
+                command.line(
                         "=== "
                                 + Words.name(pair)
                                 + ": "
                                 + (pair.has("target") ? "changed" : "new"));
-                namespaces.diff(ops, pair).forEach(format::line);
+                namespaces.diff(ops, pair).forEach(command::line);
             }
             edits.add(
                     Edit.copy(
@@ -90,13 +88,13 @@ final class ConfigPromoteCli implements Callable<Integer> {
             progress.show(edits.size(), pairs.size());
         }
         String way = "from " + namespaces.from().id() + " to " + namespaces.to().id();
-        format.line(
+        command.line(
                 (pairs.isEmpty() ? "nothing" : Words.count(pairs.size(), "configuration"))
                         + " to copy "
                         + way);
         if (apply.onlyShows()) {
             Set<ConfigKey> keys = edits.stream().map(Edit::key).collect(Collectors.toSet());
-            new GrayWarnings(ops).of(namespaces.to(), keys::contains).forEach(format::note);
+            new GrayWarnings(ops).of(namespaces.to(), keys::contains).forEach(command::note);
         }
         List<ConfigKey> known =
                 sources.stream().map(one -> NamespacePair.key(namespaces.to(), one)).toList();
@@ -105,7 +103,7 @@ final class ConfigPromoteCli implements Callable<Integer> {
                 edits,
                 apply.force().parameters(known, Map.of()),
                 "Promote " + way,
-                format,
+                command,
                 json ->
                         json.flag("same", pairs.isEmpty())
                                 .objects("configs", pairs, JsonWriter::members));

@@ -8,9 +8,8 @@ import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.folder.ConfigFolder;
 import dev.pharos.server.cli.folder.FolderIndex;
 import dev.pharos.server.cli.folder.FolderPull;
-import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
-import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.encryption.KeyFile;
@@ -43,8 +42,7 @@ import picocli.CommandLine.Parameters;
             "  pharos config sync configs                         the way back"
         })
 final class ConfigPullCli implements Callable<Integer> {
-    @Mixin private TargetNode target = new TargetNode();
-    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private NodeCommand command = new NodeCommand();
 
     @Parameters(paramLabel = "DIR", description = "The folder; it is created if need be.")
     private Path root = Path.of("");
@@ -65,8 +63,8 @@ final class ConfigPullCli implements Callable<Integer> {
     public Integer call() throws IOException {
         ConfigFolder folder = ConfigFolder.scan(root, namespace);
         requireFit(folder);
-        OpsClient ops = target.ops();
-        Progress progress = new Progress(format.err());
+        OpsClient ops = command.ops();
+        Progress progress = new Progress(command.err());
         SortedMap<ConfigKey, ConfigContent> stored =
                 new StoredConfigs(ops).all(folder.namespace(), progress);
         FolderPull pull = FolderPull.plan(folder, stored);
@@ -82,11 +80,11 @@ final class ConfigPullCli implements Callable<Integer> {
         boolean writes = overwrites || pull.different().isEmpty();
         if (writes) {
             pull.write(prunes, progress);
-            pull.different().forEach(file -> format.line("overwritten: " + file));
+            pull.different().forEach(file -> command.line("overwritten: " + file));
             pull.stale()
                     .forEach(
                             file ->
-                                    format.line(
+                                    command.line(
                                             (prunes ? "deleted: " : "no configuration: ") + file));
             List<ConfigKey> secrets =
                     stored.entrySet().stream()
@@ -94,13 +92,13 @@ final class ConfigPullCli implements Callable<Integer> {
                             .map(Map.Entry::getKey)
                             .toList();
             if (!secrets.isEmpty()) {
-                format.note(
+                command.note(
                         "pharos: warning: these files have secrets in clear, so keep them"
                                 + " out of Git: "
                                 + ConfigKey.brief(secrets));
             }
             int equal = stored.size() - pull.missing().size() - pull.different().size();
-            format.line(
+            command.line(
                     "pulled "
                             + folder.namespace().id()
                             + " into "
@@ -113,13 +111,13 @@ final class ConfigPullCli implements Callable<Integer> {
                             + equal
                             + " equal");
             if (!prunes && !pull.stale().isEmpty()) {
-                format.line(
+                command.line(
                         "a sync would publish the files without a configuration; --prune deletes"
                                 + " them");
             }
         } else {
-            pull.different().forEach(file -> format.line("differs: " + file));
-            format.note(
+            pull.different().forEach(file -> command.line("differs: " + file));
+            command.note(
                     "pharos: nothing was written, since local edits could be lost in "
                             + Words.count(pull.different().size(), "file")
                             + " (--overwrite replaces them; "
@@ -130,7 +128,7 @@ final class ConfigPullCli implements Callable<Integer> {
                                             + Words.quoted(folder.namespace().id()))
                             + " shows the differences)");
         }
-        format.result(
+        command.result(
                 json ->
                         json.text("namespaceId", folder.namespace().id())
                                 .flag("written", writes)
@@ -154,7 +152,7 @@ final class ConfigPullCli implements Callable<Integer> {
                             + ")");
         }
         if (!folder.problems().isEmpty()) {
-            folder.problems().forEach(format::note);
+            folder.problems().forEach(command::note);
             throw new IOException(
                     "nothing was written: "
                             + root

@@ -15,8 +15,7 @@ import dev.pharos.server.cli.change.WaitOptions;
 import dev.pharos.server.cli.client.Edit;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.client.OpsClient;
-import dev.pharos.server.cli.options.TargetNode;
-import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.service.config.ConfigTypes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,8 +53,7 @@ final class ConfigPutCli implements Callable<Integer> {
      */
     private static final List<String> KEPT = List.of("desc", "use", "effect", "schema");
 
-    @Mixin private TargetNode target = new TargetNode();
-    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private NodeCommand command = new NodeCommand();
     @Mixin private ConfigOptions options = new ConfigOptions();
     @Mixin private ContentFile content = new ContentFile();
     @Mixin private WaitOptions waiting = new WaitOptions();
@@ -110,7 +108,7 @@ final class ConfigPutCli implements Callable<Integer> {
         Map<String, String> condition = expected();
         waiting.requirePublication(request.isEmpty(), "--request publishes nothing");
         String text = content.read(file);
-        OpsClient ops = target.ops();
+        OpsClient ops = command.ops();
         NodeClient node = ops.node();
         Optional<JsonObject> before = ConfigCli.find(node, options);
         Map<String, String> form = new TreeMap<>(options.toParameters(Map.of("content", text)));
@@ -133,14 +131,14 @@ final class ConfigPutCli implements Callable<Integer> {
         if (!response.isSuccess()) {
             throw node.refused(response);
         }
-        format.line("published " + options);
-        new GrayWarnings(ops).of(options.key()).forEach(format::note);
+        command.line("published " + options);
+        new GrayWarnings(ops).of(options.key()).forEach(command::note);
         Optional<JsonObject> after =
-                format.json() ? ConfigCli.find(node, options) : Optional.empty();
+                command.json() ? ConfigCli.find(node, options) : Optional.empty();
         String published = ConfigContent.of(text, "", "").md5();
         return waiting.finish(
                 DeliveryWait.ofConfig(ops, options.key(), published),
-                format,
+                command,
                 json -> after.ifPresent(json::members));
     }
 
@@ -156,7 +154,7 @@ final class ConfigPutCli implements Callable<Integer> {
         if (request.isPresent() && !force.accepts(options.key(), Optional.of(file))) {
             throw new IOException("no request was made: " + what + " (--force accepts it)");
         }
-        format.note("pharos: warning: " + what + " (--check refuses such a content)");
+        command.note("pharos: warning: " + what + " (--check refuses such a content)");
     }
 
     private int propose(OpsClient ops, String text, String note) throws IOException {
@@ -170,8 +168,8 @@ final class ConfigPutCli implements Callable<Integer> {
                         note,
                         List.of(edit),
                         force.parameters(List.of(options.key()), Map.of(options.key(), file)));
-        new RequestText(ops, made).outcome("created").forEach(format::line);
-        format.result(json -> json.object("request", to -> to.members(made)));
+        new RequestText(ops, made).outcome("created").forEach(command::line);
+        command.result(json -> json.object("request", to -> to.members(made)));
         return 0;
     }
 

@@ -11,9 +11,8 @@ import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.change.WaitOptions;
 import dev.pharos.server.cli.client.Edit;
 import dev.pharos.server.cli.client.OpsClient;
-import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
-import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
 import java.util.List;
@@ -36,8 +35,7 @@ import picocli.CommandLine.Option;
             "  pharos config remove old.yaml --namespace prod --request 'Not used any more'"
         })
 final class ConfigRemoveCli implements Callable<Integer> {
-    @Mixin private TargetNode target = new TargetNode();
-    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private NodeCommand command = new NodeCommand();
     @Mixin private ConfigOptions options = new ConfigOptions();
     @Mixin private WaitOptions waiting = new WaitOptions();
 
@@ -50,12 +48,12 @@ final class ConfigRemoveCli implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         waiting.requirePublication(request.isEmpty(), "--request publishes nothing");
-        OpsClient ops = target.ops();
+        OpsClient ops = command.ops();
         ConfigKey key = options.key();
         Optional<ConfigContent> found = new StoredConfigs(ops).find(key);
         if (found.isEmpty()) {
-            format.note("pharos: there is no configuration " + options);
-            new GrayWarnings(ops).of(key).forEach(format::note);
+            command.note("pharos: there is no configuration " + options);
+            new GrayWarnings(ops).of(key).forEach(command::note);
             return ExitCodes.NEGATIVE;
         }
         List<Edit> edits = List.of(Edit.remove(key).basedOn(found.get().md5()));
@@ -71,11 +69,11 @@ final class ConfigRemoveCli implements Callable<Integer> {
         }
         new RequestText(ops, made)
                 .outcome(request.isPresent() ? "created" : "removed " + options + " with")
-                .forEach(format::line);
-        ending.forEach(format::note);
+                .forEach(command::line);
+        ending.forEach(command::note);
         return waiting.finish(
                 DeliveryWait.ofRequest(ops, made),
-                format,
+                command,
                 json -> json.object("request", to -> to.members(made)));
     }
 }

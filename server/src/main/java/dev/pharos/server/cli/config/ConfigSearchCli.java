@@ -3,9 +3,8 @@ package dev.pharos.server.cli.config;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
-import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
 import java.util.List;
@@ -32,8 +31,7 @@ import picocli.CommandLine.Parameters;
             "  pharos config search spring.datasource.url --namespace prod"
         })
 final class ConfigSearchCli implements Callable<Integer> {
-    @Mixin private TargetNode target = new TargetNode();
-    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private NodeCommand command = new NodeCommand();
 
     @Parameters(paramLabel = "TEXT", description = "What to find in contents and data IDs.")
     private String text = "";
@@ -51,17 +49,17 @@ final class ConfigSearchCli implements Callable<Integer> {
         }
         Map<String, String> search = new TreeMap<>(Map.of("text", text));
         namespace.ifPresent(id -> search.put("namespaceId", Namespace.of(id).id()));
-        List<JsonObject> found = target.ops().pages("/config/search", search, limit + 1);
+        List<JsonObject> found = command.ops().pages("/config/search", search, limit + 1);
         List<JsonObject> hits = found.stream().limit(limit).toList();
         for (JsonObject hit : hits) {
             String name = hit.text("namespaceId", "") + "/" + Words.name(hit);
             List<JsonObject> lines = hit.objects("lines");
             if (lines.isEmpty()) {
-                format.line(name + ": in its data ID");
+                command.line(name + ": in its data ID");
             }
             lines.forEach(
                     line ->
-                            format.line(
+                            command.line(
                                     name
                                             + ":"
                                             + line.text("number", "")
@@ -69,18 +67,18 @@ final class ConfigSearchCli implements Callable<Integer> {
                                             + line.text("text", "")));
             long more = hit.number("lineCount", 0) - lines.size();
             if (more > 0) {
-                format.line(name + ": and " + Words.count(more, "more line"));
+                command.line(name + ": and " + Words.count(more, "more line"));
             }
         }
-        format.result(
+        command.result(
                 json ->
                         json.objects("configs", hits, JsonWriter::members)
                                 .flag("hasMore", found.size() > limit));
         if (found.size() > limit) {
-            format.note("more configurations have it (--limit N shows more than " + limit + ")");
+            command.note("more configurations have it (--limit N shows more than " + limit + ")");
         }
         if (hits.isEmpty()) {
-            format.note("pharos: no configuration that you may read has " + text);
+            command.note("pharos: no configuration that you may read has " + text);
         }
         return hits.isEmpty() ? ExitCodes.NEGATIVE : 0;
     }

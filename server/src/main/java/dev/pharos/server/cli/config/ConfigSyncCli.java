@@ -13,8 +13,7 @@ import dev.pharos.server.cli.client.Edit;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.folder.ConfigFolder;
 import dev.pharos.server.cli.folder.SyncPlan;
-import dev.pharos.server.cli.options.TargetNode;
-import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
@@ -57,8 +56,7 @@ import picocli.CommandLine.Parameters;
 final class ConfigSyncCli implements Callable<Integer> {
     private static final int NAMED_MAX = 10;
 
-    @Mixin private TargetNode target = new TargetNode();
-    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private NodeCommand command = new NodeCommand();
     @Mixin private ContentFile content = new ContentFile();
     @Mixin private ApplyOptions apply = new ApplyOptions();
 
@@ -94,8 +92,8 @@ final class ConfigSyncCli implements Callable<Integer> {
             throw new IOException("there is no folder " + root + " (config pull makes one)");
         }
         ConfigFolder folder = ConfigFolder.scan(root, namespace);
-        OpsClient ops = target.ops();
-        Progress progress = new Progress(format.err());
+        OpsClient ops = command.ops();
+        Progress progress = new Progress(command.err());
         SortedMap<ConfigKey, ConfigContent> stored =
                 new StoredConfigs(ops).all(folder.namespace(), progress);
         folder.index()
@@ -103,7 +101,7 @@ final class ConfigSyncCli implements Callable<Integer> {
                 .filter(one -> !one.equals(folder.namespace()))
                 .ifPresent(
                         one ->
-                                format.note(
+                                command.note(
                                         root
                                                 + " was pulled from "
                                                 + one.id()
@@ -128,7 +126,7 @@ final class ConfigSyncCli implements Callable<Integer> {
         Consumer<JsonWriter> shown = json -> write(json, folder, plan);
         Optional<String> obstacle = obstacle(folder, plan);
         if (obstacle.isPresent()) {
-            format.result(shown);
+            command.result(shown);
             throw new IOException("nothing was changed: " + obstacle.get());
         }
         List<Edit> edits = plan.differences().stream().map(SyncPlan.Difference::edit).toList();
@@ -137,7 +135,7 @@ final class ConfigSyncCli implements Callable<Integer> {
                 edits,
                 forced,
                 "Sync " + root.toAbsolutePath().normalize().getFileName(),
-                format,
+                command,
                 shown);
     }
 
@@ -153,13 +151,13 @@ final class ConfigSyncCli implements Callable<Integer> {
                         one ->
                                 (one.kind().equals("removed") ? removed : changed)
                                         .add(one.edit().key()));
-        grays.ofRemovals(namespace, removed).forEach(format::note);
+        grays.ofRemovals(namespace, removed).forEach(command::note);
         grays.of(
                         namespace,
                         key ->
                                 !removed.contains(key)
                                         && !(apply.applies() && changed.contains(key)))
-                .forEach(format::note);
+                .forEach(command::note);
     }
 
     private Optional<String> obstacle(ConfigFolder folder, SyncPlan plan) {
@@ -206,22 +204,22 @@ final class ConfigSyncCli implements Callable<Integer> {
     }
 
     private void show(ConfigFolder folder, SyncPlan plan) {
-        if (!format.json()) {
+        if (!command.json()) {
             for (SyncPlan.Difference one : plan.differences()) {
-                format.line("=== " + Words.name(one.edit().key()) + ": " + one.kind());
-                lines(one).forEach(format::line);
+                command.line("=== " + Words.name(one.edit().key()) + ": " + one.kind());
+                lines(one).forEach(command::line);
             }
         }
-        plan.withoutFile().forEach(key -> format.line("no file: " + Words.name(key)));
+        plan.withoutFile().forEach(key -> command.line("no file: " + Words.name(key)));
         if (!plan.withoutFile().isEmpty()) {
-            format.line(
+            command.line(
                     "configurations without a file stay: --prune removes them, config pull fetches"
                             + " them");
         }
         noteSome("line endings and byte-order marks are not taken from: ", plan.adapted());
         String pair = root + " and the namespace " + folder.namespace().id();
         if (!plan.differences().isEmpty()) {
-            format.line(
+            command.line(
                     pair
                             + ": "
                             + plan.count("new")
@@ -231,12 +229,12 @@ final class ConfigSyncCli implements Callable<Integer> {
                             + plan.count("removed")
                             + " removed");
         } else if (plan.problems().isEmpty()) {
-            format.line(
+            command.line(
                     pair + ": nothing to change in " + Words.count(folder.files().size(), "file"));
         }
-        plan.warnings().forEach(format::note);
-        plan.problems().forEach(format::note);
-        plan.unparsed().values().forEach(format::note);
+        plan.warnings().forEach(command::note);
+        plan.problems().forEach(command::note);
+        plan.unparsed().values().forEach(command::note);
     }
 
     private void write(JsonWriter json, ConfigFolder folder, SyncPlan plan) {
@@ -266,7 +264,7 @@ final class ConfigSyncCli implements Callable<Integer> {
     private void noteSome(String title, List<String> files) {
         if (!files.isEmpty()) {
             int others = files.size() - NAMED_MAX;
-            format.note(
+            command.note(
                     title
                             + String.join(", ", files.stream().limit(NAMED_MAX).toList())
                             + (others > 0 ? " and " + others + " more" : ""));

@@ -2,12 +2,12 @@ package dev.pharos.server.cli.folder;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.cli.output.Progress;
+import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.files.Platform;
 import dev.pharos.server.text.TextEncoding;
 import java.io.IOException;
@@ -152,12 +152,14 @@ public final class FolderPull {
      * Renames a new file, so that no half of one is ever synced, and no link is written through.
      */
     private static void replace(Path file, String text) throws IOException {
-        Path next = file.resolveSibling(".pharos.tmp");
-        Files.deleteIfExists(next);
-        Files.writeString(next, text, CREATE_NEW);
-        if (!Platform.IS_WINDOWS && Files.isRegularFile(file, NOFOLLOW_LINKS)) {
-            Files.setPosixFilePermissions(next, Files.getPosixFilePermissions(file));
-        }
-        Files.move(next, file, ATOMIC_MOVE);
+        AtomicFile.replace(
+                file,
+                file.resolveSibling(".pharos.tmp"),
+                next -> {
+                    Files.writeString(next, text, CREATE_NEW);
+                    if (!Platform.IS_WINDOWS && Files.isRegularFile(file, NOFOLLOW_LINKS)) {
+                        Files.setPosixFilePermissions(next, Files.getPosixFilePermissions(file));
+                    }
+                });
     }
 }

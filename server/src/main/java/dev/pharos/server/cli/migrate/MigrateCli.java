@@ -1,7 +1,7 @@
 package dev.pharos.server.cli.migrate;
 
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.Progress;
@@ -49,19 +49,18 @@ public final class MigrateCli {
                 "  pharos migrate import --nacos https://nacos.example.com/nacos --user nacos"
             })
     int load(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Mixin SourceLogin source,
             @Option(names = "--overwrite", description = "Replace what was changed here, too.")
                     boolean overwrites)
             throws IOException {
         ImportReport report =
-                new Importer(source.reader(), target.node(), overwrites)
-                        .run(new Progress(format.err()));
-        if (format.json()) {
-            printJson(format, report);
+                new Importer(source.reader(), command.node(), overwrites)
+                        .run(new Progress(command.err()));
+        if (command.json()) {
+            printJson(command, report);
         } else {
-            print(format, report);
+            print(command, report);
         }
         if (report.count(ImportResult.FAILED) > 0) {
             return ExitCodes.FAILED;
@@ -81,12 +80,11 @@ public final class MigrateCli {
                 "  pharos migrate compare --nacos 10.0.0.5:8848",
                 "  pharos migrate compare --nacos 10.0.0.5:8848 --server 10.0.0.11:8848 --json"
             })
-    int compare(@Mixin TargetNode target, @Mixin OutputFormat format, @Mixin SourceLogin source)
-            throws IOException {
-        Comparison comparison = new Comparison(source.reader(), target.node());
-        SortedSet<Difference> differences = comparison.run(new Progress(format.err()));
-        if (format.json()) {
-            format.print(
+    int compare(@Mixin NodeCommand command, @Mixin SourceLogin source) throws IOException {
+        Comparison comparison = new Comparison(source.reader(), command.node());
+        SortedSet<Difference> differences = comparison.run(new Progress(command.err()));
+        if (command.json()) {
+            command.print(
                     json ->
                             json.number("configurations", comparison.compared())
                                     .array(
@@ -101,9 +99,9 @@ public final class MigrateCli {
                 for (Difference one : differences) {
                     table.row(one.key().toString(), one.description(), one.there(), one.here());
                 }
-                table.print(format.out());
+                table.print(command.out());
             }
-            format.out()
+            command.out()
                     .println(
                             comparison.compared()
                                     + " configurations, "

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.DataFolderOption;
-import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
@@ -44,8 +44,7 @@ public final class ClusterCli {
 
     @Command(description = "Form the cluster without listed nodes that do not answer.")
     int form(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Option(
                             names = "--without",
                             required = true,
@@ -54,17 +53,17 @@ public final class ClusterCli {
                             description = "The nodes not to wait for; they can join later.")
                     List<String> without)
             throws IOException {
-        NodeClient node = target.node();
+        NodeClient node = command.node();
         String nodes = String.join(",", without);
         NodeClient.Response response =
                 node.send("/v1/core/cluster/form", Map.of(), Map.of("without", nodes));
         if (!response.isSuccess()) {
             throw node.refused(response);
         }
-        if (format.json()) {
-            format.print(json -> json.text("without", nodes));
+        if (command.json()) {
+            command.print(json -> json.text("without", nodes));
         } else {
-            format.out().println("the cluster forms without waiting for " + nodes);
+            command.out().println("the cluster forms without waiting for " + nodes);
         }
         return 0;
     }
@@ -74,8 +73,7 @@ public final class ClusterCli {
                     "Show what a list of nodes does once all members have it. Changes"
                             + " nothing; exits with 1 if the list has mistakes.")
     int check(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Parameters(
                             arity = "0..1",
                             paramLabel = "FILE",
@@ -83,22 +81,22 @@ public final class ClusterCli {
                     Optional<Path> file)
             throws IOException {
         Map<String, String> list = file.isPresent() ? Map.of("list", read(file.get())) : Map.of();
-        JsonObject preview = post(target.node(), "/v3/admin/core/cluster/check", list);
+        JsonObject preview = post(command.node(), "/v3/admin/core/cluster/check", list);
         List<String> mistakes = preview.texts("mistakes");
-        if (format.json()) {
-            format.out().println(preview.json());
+        if (command.json()) {
+            command.out().println(preview.json());
         } else {
             TextTable table = new TextTable("NODE", "CHANGE", "WHEN");
             for (JsonObject node : preview.objects("nodes")) {
                 table.row(
                         node.text("address", ""), node.text("change", ""), node.text("detail", ""));
             }
-            table.print(format.out());
-            format.out()
+            table.print(command.out());
+            command.out()
                     .printf(
                             "afterwards: %d members, of which durable writes need %d%n",
                             preview.number("members", 0), preview.number("majority", 0));
-            mistakes.forEach(one -> format.out().println("mistake: " + LogText.escape(one)));
+            mistakes.forEach(one -> command.out().println("mistake: " + LogText.escape(one)));
         }
         return mistakes.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
@@ -115,8 +113,7 @@ public final class ClusterCli {
             name = "transfer-leader",
             description = "Move the lead to another node. Any node can be asked.")
     int transferLeader(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Parameters(
                             arity = "0..1",
                             paramLabel = "HOST:PORT",
@@ -124,8 +121,8 @@ public final class ClusterCli {
                     Optional<String> to)
             throws IOException {
         Map<String, String> wanted = to.map(one -> Map.of("to", one)).orElse(Map.of());
-        JsonObject done = post(target.node(), "/v3/admin/core/cluster/leader", wanted);
-        format.out().println(format.json() ? done.json() : done.text("leader", "") + " leads");
+        JsonObject done = post(command.node(), "/v3/admin/core/cluster/leader", wanted);
+        command.out().println(command.json() ? done.json() : done.text("leader", "") + " leads");
         return 0;
     }
 

@@ -2,9 +2,8 @@ package dev.pharos.server.cli.node;
 
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
-import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
-import dev.pharos.server.cli.output.OutputFormat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -28,8 +27,7 @@ public final class DrainCli implements Callable<Integer> {
     private static final Duration MAJORITY_POLL = Duration.ofSeconds(1);
     private static final String HOLDS_MAJORITY = "holdsMajority";
 
-    @Mixin private TargetNode target = new TargetNode();
-    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private NodeCommand command = new NodeCommand();
 
     @Option(names = "--undo", description = "Make the node ready again, as a restart does too.")
     private boolean undo;
@@ -44,10 +42,10 @@ public final class DrainCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        NodeClient node = target.node();
+        NodeClient node = command.node();
         if (undo) {
             node.object(node.delete(PATH, Map.of()));
-            format.out().println(format.json() ? "{\"drained\":false}" : "no longer drained");
+            command.out().println(command.json() ? "{\"drained\":false}" : "no longer drained");
             return 0;
         }
         if (awaitsMajority) {
@@ -60,25 +58,25 @@ public final class DrainCli implements Callable<Integer> {
             Thread.sleep(POLL);
             state = ClusterCli.post(node, PATH, Map.of());
         }
-        format.out().println(format.json() ? state.json() : describe(state));
+        command.out().println(command.json() ? state.json() : describe(state));
         boolean isSafe = state.flag("drained", false) && state.text("warning", "").isEmpty();
         return isSafe ? 0 : ExitCodes.NEGATIVE;
     }
 
     private void awaitMajority(NodeClient node) throws IOException, InterruptedException {
         JsonObject state = ClusterCli.post(node, PATH, Map.of());
-        if (state.flag(HOLDS_MAJORITY, false) && !format.json()) {
-            format.out()
+        if (state.flag(HOLDS_MAJORITY, false) && !command.json()) {
+            command.out()
                     .println("waiting, because a member is down and the majority needs this node");
-            format.out().flush();
+            command.out().flush();
         }
         while (state.flag(HOLDS_MAJORITY, false)) {
             Thread.sleep(MAJORITY_POLL);
             state = ClusterCli.post(node, PATH, Map.of());
         }
-        format.out()
+        command.out()
                 .println(
-                        format.json()
+                        command.json()
                                 ? state.json()
                                 : "this node does not need to wait for another member");
     }

@@ -4,9 +4,8 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.client.NodeClient;
-import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
-import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -30,8 +29,7 @@ import picocli.CommandLine.Option;
             "  pharos status --server 10.0.0.7:8848 --json"
         })
 public final class StatusCli implements Callable<Integer> {
-    @Mixin private TargetNode target = new TargetNode();
-    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private NodeCommand command = new NodeCommand();
 
     @Option(
             names = "--durable",
@@ -40,7 +38,7 @@ public final class StatusCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        NodeClient node = target.node();
+        NodeClient node = command.node();
         boolean ready = node.find("/v1/console/health/readiness", Map.of()).isSuccess();
         JsonObject state = node.object("/v1/console/server/state", Map.of());
         JsonObject counts = node.object("/v1/ns/operator/metrics", Map.of("onlyStatus", "false"));
@@ -52,8 +50,8 @@ public final class StatusCli implements Callable<Integer> {
         String mode = state.text("standalone_mode", "");
         List<JsonObject> findings = findings(node);
         List<JsonObject> members = node.object("/v1/core/cluster/nodes", Map.of()).objects("data");
-        if (format.json()) {
-            format.print(
+        if (command.json()) {
+            command.print(
                     json ->
                             json.text("address", node.base())
                                     .text("status", up)
@@ -79,17 +77,17 @@ public final class StatusCli implements Callable<Integer> {
             String taken = only.isPresent() ? "some" : "no";
             String writes = only.map(part -> "writes of " + part).orElse("durable writes");
             node(List.of(node.base(), up, refused.isEmpty() ? "yes" : taken, mode), state, counts)
-                    .print(format.out());
-            refused.ifPresent(reason -> format.out().println(writes + " are refused: " + reason));
-            format.out().println();
-            members(members).print(format.out());
+                    .print(command.out());
+            refused.ifPresent(reason -> command.out().println(writes + " are refused: " + reason));
+            command.out().println();
+            members(members).print(command.out());
             if (isUnused) {
-                format.out()
+                command.out()
                         .println(
                                 "login: nobody has logged in yet; pharos user reset nacos prints a"
                                         + " password");
             }
-            findings.forEach(finding -> format.out().println(findingLine(finding)));
+            findings.forEach(finding -> command.out().println(findingLine(finding)));
         }
         boolean good = ready && (refused.isEmpty() || !durable);
         return good ? 0 : ExitCodes.NEGATIVE;

@@ -13,7 +13,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Output of a command, as text or JSON. */
-public final class OutputFormat {
+@SuppressWarnings("checkstyle:finalClass") // NodeCommand adds the options of the node
+public class OutputFormat {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
 

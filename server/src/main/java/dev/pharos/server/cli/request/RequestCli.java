@@ -12,7 +12,7 @@ import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.change.WaitOptions;
 import dev.pharos.server.cli.client.Edit;
 import dev.pharos.server.cli.client.OpsClient;
-import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
@@ -59,8 +59,7 @@ public final class RequestCli {
                 "  pharos request list --all --namespace prod"
             })
     int list(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Option(
                             names = "--namespace",
                             paramLabel = "ID",
@@ -69,13 +68,13 @@ public final class RequestCli {
             @Option(names = "--all", description = "Also published, rejected and withdrawn ones.")
                     boolean showsAll)
             throws IOException {
-        OpsClient ops = target.ops();
+        OpsClient ops = command.ops();
         Map<String, String> search = new TreeMap<>(Map.of("pending", String.valueOf(!showsAll)));
         namespace.ifPresent(id -> search.put("namespaceId", Namespace.of(id).id()));
         List<JsonObject> found = ops.pages("/request/list", search, Integer.MAX_VALUE);
-        format.result(json -> json.objects("requests", found, JsonWriter::members));
+        command.result(json -> json.objects("requests", found, JsonWriter::members));
         if (found.isEmpty()) {
-            format.line(
+            command.line(
                     showsAll
                             ? "there are no requests"
                             : "no request waits (--all lists the others)");
@@ -96,22 +95,19 @@ public final class RequestCli {
                     one.text("changeCount", ""),
                     note.replaceFirst("^(.{" + NOTE_COLUMNS + "}).+", "$1..."));
         }
-        format.table(table);
+        command.table(table);
         return 0;
     }
 
     @Command(
             description = "Show a request: its diffs, its discussion, and what can be done next.",
             footer = {"", "Examples:", "  pharos request show 7"})
-    int show(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
-            @Parameters(paramLabel = "ID", description = ID) long id)
+    int show(@Mixin NodeCommand command, @Parameters(paramLabel = "ID", description = ID) long id)
             throws IOException {
-        OpsClient ops = target.ops();
+        OpsClient ops = command.ops();
         Optional<JsonObject> found = ops.findRequest(id);
         if (found.isEmpty()) {
-            format.note(
+            command.note(
                     "pharos: there is no request "
                             + id
                             + " (see "
@@ -119,8 +115,8 @@ public final class RequestCli {
                             + ")");
             return ExitCodes.NEGATIVE;
         }
-        new RequestText(ops, found.get()).detail().forEach(format::line);
-        format.result(json -> json.members(found.get()));
+        new RequestText(ops, found.get()).detail().forEach(command::line);
+        command.result(json -> json.members(found.get()));
         return 0;
     }
 
@@ -135,8 +131,7 @@ public final class RequestCli {
                 "For a whole folder: pharos config sync DIR --request NOTE"
             })
     int create(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Mixin RequestFiles options,
             @Option(
                             names = "--namespace",
@@ -153,7 +148,7 @@ public final class RequestCli {
             @Parameters(paramLabel = "FILE", arity = "0..*", description = RequestFiles.HELP)
                     @Nullable List<String> files)
             throws IOException {
-        OpsClient ops = target.ops();
+        OpsClient ops = command.ops();
         Namespace namespace = Namespace.of(namespaceId);
         List<Edit> edits =
                 options.edits(ops, namespace, files == null ? List.of() : files, List.of());
@@ -164,9 +159,9 @@ public final class RequestCli {
         JsonObject made = ops.propose(namespace, note, edits, options.forced());
         long same = edits.size() - made.number("changeCount", 0);
         if (same > 0) {
-            format.note("left out, since nothing would change: " + Words.count(same, "file"));
+            command.note("left out, since nothing would change: " + Words.count(same, "file"));
         }
-        return reportSaved(ops, "created", made, format);
+        return reportSaved(ops, "created", made, command);
     }
 
     @Command(
@@ -178,8 +173,7 @@ public final class RequestCli {
                 "  pharos request revise 7 --drop db.yaml --note 'Only the pool'"
             })
     int revise(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Mixin RequestFiles options,
             @Option(names = "--note", paramLabel = "TEXT", description = "A new note.")
                     Optional<String> note,
@@ -196,7 +190,7 @@ public final class RequestCli {
                             description = RequestFiles.HELP)
                     @Nullable List<String> files)
             throws IOException {
-        OpsClient ops = target.ops();
+        OpsClient ops = command.ops();
         JsonObject request = ops.request(id);
         Namespace namespace = Namespace.of(request.text("namespaceId", ""));
         List<ConfigKey> known =
@@ -220,7 +214,7 @@ public final class RequestCli {
             throw new IOException(
                     "nothing to revise (expected: a FILE, --remove, --drop or --note)");
         }
-        return reportSaved(ops, "revised", ops.revise(id, note, edits, options.forced()), format);
+        return reportSaved(ops, "revised", ops.revise(id, note, edits, options.forced()), command);
     }
 
     @Command(
@@ -231,8 +225,7 @@ public final class RequestCli {
                 "  pharos request comment 7 'Why so many?' --on shop/app.yaml:12"
             })
     int comment(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Option(
                             names = "--on",
                             defaultValue = "",
@@ -243,9 +236,9 @@ public final class RequestCli {
             @Parameters(index = "1", paramLabel = "TEXT", description = "The comment.") String text)
             throws IOException {
         JsonObject request =
-                target.ops().step("POST", "comment", id, Map.of("text", text, "place", place));
-        format.line("commented on request " + id);
-        format.result(json -> json.members(request));
+                command.ops().step("POST", "comment", id, Map.of("text", text, "place", place));
+        command.line("commented on request " + id);
+        command.result(json -> json.members(request));
         return 0;
     }
 
@@ -258,8 +251,7 @@ public final class RequestCli {
                 "  pharos request approve 7 'Checked on test' --revision 2"
             })
     int approve(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Option(
                             names = "--revision",
                             paramLabel = "N",
@@ -276,7 +268,7 @@ public final class RequestCli {
                             description = "A remark.")
                     String text)
             throws IOException {
-        OpsClient ops = target.ops();
+        OpsClient ops = command.ops();
         if (revision.isEmpty() && ops.request(id).integer("revision", 1) != 1) {
             throw new IOException(
                     "not approved: request "
@@ -293,15 +285,14 @@ public final class RequestCli {
                         "approve",
                         id,
                         Map.of("revision", String.valueOf(revision.orElse(1)), "text", text)),
-                format);
+                command);
     }
 
     @Command(
             description = "Reject a request, until its author revises it.",
             footer = {"", "Examples:", "  pharos request reject 7 'The pool is too large'"})
     int reject(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Parameters(index = "0", paramLabel = "ID", description = ID) long id,
             @Parameters(
                             index = "1",
@@ -311,40 +302,37 @@ public final class RequestCli {
                             description = "What its author should change.")
                     String reason)
             throws IOException {
-        OpsClient ops = target.ops();
+        OpsClient ops = command.ops();
         return report(
-                ops, "rejected", ops.step("POST", "reject", id, Map.of("text", reason)), format);
+                ops, "rejected", ops.step("POST", "reject", id, Map.of("text", reason)), command);
     }
 
     @Command(
             description = "Close your request without publishing it.",
             footer = {"", "Examples:", "  pharos request withdraw 7"})
     int withdraw(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
-            @Parameters(paramLabel = "ID", description = ID) long id)
+            @Mixin NodeCommand command, @Parameters(paramLabel = "ID", description = ID) long id)
             throws IOException {
-        OpsClient ops = target.ops();
-        return report(ops, "withdrew", ops.step("POST", "withdraw", id, Map.of()), format);
+        OpsClient ops = command.ops();
+        return report(ops, "withdrew", ops.step("POST", "withdraw", id, Map.of()), command);
     }
 
     @Command(
             description = "Publish all changes of a request, or none if one is outdated.",
             footer = {"", "Examples:", "  pharos request publish 7 --wait"})
     int publish(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Mixin WaitOptions waiting,
             @Option(names = "--revision", paramLabel = "N", description = REVISION)
                     Optional<Integer> revision,
             @Parameters(paramLabel = "ID", description = ID) long id)
             throws IOException {
-        OpsClient ops = target.ops();
+        OpsClient ops = command.ops();
         JsonObject request = ops.step("POST", "publish", id, seen(revision));
-        new RequestText(ops, request).outcome("published").forEach(format::line);
-        new GrayWarnings(ops).ofRequest(request).forEach(format::note);
+        new RequestText(ops, request).outcome("published").forEach(command::line);
+        new GrayWarnings(ops).ofRequest(request).forEach(command::note);
         return waiting.finish(
-                DeliveryWait.ofRequest(ops, request), format, json -> json.members(request));
+                DeliveryWait.ofRequest(ops, request), command, json -> json.members(request));
     }
 
     @Command(
@@ -355,15 +343,14 @@ public final class RequestCli {
             },
             footer = {"", "Examples:", "  pharos request rollback 7 --wait"})
     int rollback(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Mixin WaitOptions waiting,
             @Parameters(paramLabel = "ID", description = ID) long id)
             throws IOException {
-        OpsClient ops = target.ops();
+        OpsClient ops = command.ops();
         JsonObject undoing = ops.step("POST", "rollback", id, Map.of());
         if (!RequestText.isPublished(undoing)) {
-            format.note(
+            command.note(
                     "pharos: request "
                             + id
                             + " is NOT rolled back yet: "
@@ -371,15 +358,15 @@ public final class RequestCli {
                             + " is protected, so request "
                             + undoing.text("id", "")
                             + " has to be approved and published");
-            report(ops, "created", undoing, format);
+            report(ops, "created", undoing, command);
             return ExitCodes.NEGATIVE;
         }
         new RequestText(ops, undoing)
                 .outcome("rolled back request " + id + " with")
-                .forEach(format::line);
-        new GrayWarnings(ops).ofRequest(undoing).forEach(format::note);
+                .forEach(command::line);
+        new GrayWarnings(ops).ofRequest(undoing).forEach(command::note);
         return waiting.finish(
-                DeliveryWait.ofRequest(ops, undoing), format, json -> json.members(undoing));
+                DeliveryWait.ofRequest(ops, undoing), command, json -> json.members(undoing));
     }
 
     @Command(
@@ -393,8 +380,7 @@ public final class RequestCli {
                 "  pharos request gray 7 --stop"
             })
     int gray(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Mixin GrayOptions gray,
             @Mixin WaitOptions waiting,
             @Option(names = "--revision", paramLabel = "N", description = REVISION)
@@ -407,16 +393,16 @@ public final class RequestCli {
                     "for which clients? (expected: --percent N, --address IP or --stop)");
         }
         form.putAll(seen(revision));
-        OpsClient ops = target.ops();
+        OpsClient ops = command.ops();
         JsonObject request = ops.step(gray.stops() ? "DELETE" : "PUT", "gray", id, form);
         new RequestText(ops, request)
                 .outcome(
                         gray.stops()
                                 ? "stopped the gray release of"
                                 : "released to " + gray.clients() + " the contents of")
-                .forEach(format::line);
+                .forEach(command::line);
         return waiting.finish(
-                DeliveryWait.ofRequest(ops, request), format, json -> json.members(request));
+                DeliveryWait.ofRequest(ops, request), command, json -> json.members(request));
     }
 
     private static Map<String, String> seen(Optional<Integer> revision) {

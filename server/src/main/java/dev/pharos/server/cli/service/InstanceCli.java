@@ -3,9 +3,8 @@ package dev.pharos.server.cli.service;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.client.OpsClient;
-import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
-import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
 import java.util.List;
@@ -24,8 +23,7 @@ abstract sealed class InstanceCli implements Callable<Integer> {
     private static final Pattern ADDRESS = Pattern.compile("\\[?(.+?)]?:([0-9]{1,5})");
     private static final String INSTANCE = "/v3/admin/ns/instance";
 
-    @Mixin private TargetNode target = new TargetNode();
-    @Mixin private OutputFormat format = new OutputFormat();
+    @Mixin private NodeCommand command = new NodeCommand();
 
     @Parameters(index = "0", paramLabel = "SERVICE")
     private String service = "";
@@ -70,7 +68,7 @@ abstract sealed class InstanceCli implements Callable<Integer> {
                                 namespace,
                                 "clusterName",
                                 cluster));
-        OpsClient ops = target.ops();
+        OpsClient ops = command.ops();
         Map<String, String> search = new TreeMap<>(place);
         search.put("address", address);
         NodeClient.Response response = ops.node().find("/v3/console/ops/instance/list", search);
@@ -83,7 +81,7 @@ abstract sealed class InstanceCli implements Callable<Integer> {
                                 .orElseThrow()
                                 .objects("pageItems");
         if (found.isEmpty()) {
-            format.note(
+            command.note(
                     "pharos: "
                             + service
                             + " has no instance "
@@ -98,8 +96,8 @@ abstract sealed class InstanceCli implements Callable<Integer> {
         place.put("ip", parts.group(1));
         place.put("port", parts.group(2));
         Result result = change(ops, place, found.getFirst());
-        format.line(result.message());
-        format.result(json -> json.text("instance", result.outcome()));
+        command.line(result.message());
+        command.result(json -> json.text("instance", result.outcome()));
         return result.exitCode();
     }
 

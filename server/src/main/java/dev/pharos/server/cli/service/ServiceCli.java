@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.options.TargetNode;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
@@ -52,14 +53,13 @@ public final class ServiceCli {
                 "  pharos service list --namespace dev --json"
             })
     int list(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Option(names = "--namespace", defaultValue = "public", paramLabel = "ID")
                     String namespace)
             throws IOException {
-        List<JsonObject> services = all(target.node(), namespace);
-        if (format.json()) {
-            format.print(json -> json.raw("services", TargetNode.toJsonArray(services)));
+        List<JsonObject> services = all(command.node(), namespace);
+        if (command.json()) {
+            command.print(json -> json.raw("services", TargetNode.toJsonArray(services)));
         } else {
             TextTable table = new TextTable("GROUP", "SERVICE", "INSTANCES", "HEALTHY");
             for (JsonObject service : services) {
@@ -69,7 +69,7 @@ public final class ServiceCli {
                         service.text("ipCount", "0"),
                         String.valueOf(healthy(service)));
             }
-            table.print(format.out());
+            table.print(command.out());
         }
         return 0;
     }
@@ -78,20 +78,19 @@ public final class ServiceCli {
             description = "Show a service with its instances.",
             footer = {"", "Examples:", "  pharos service show orders --group shop"})
     int show(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
+            @Mixin NodeCommand command,
             @Parameters(paramLabel = "SERVICE") String service,
             @Option(names = "--group", defaultValue = "DEFAULT_GROUP", paramLabel = "NAME")
                     String group,
             @Option(names = "--namespace", defaultValue = "public", paramLabel = "ID")
                     String namespace)
             throws IOException {
-        NodeClient node = target.node();
+        NodeClient node = command.node();
         Map<String, String> parameters =
                 Map.of("serviceName", service, "groupName", group, "namespaceId", namespace);
         NodeClient.Response profile = node.find("/v1/ns/service", parameters);
         if (!profile.isSuccess()) {
-            format.err().println("pharos: " + profile.body().strip());
+            command.err().println("pharos: " + profile.body().strip());
             return isMissing(node, parameters) ? ExitCodes.NEGATIVE : ExitCodes.FAILED;
         }
         List<JsonObject> hosts = new ArrayList<>();
@@ -100,16 +99,16 @@ public final class ServiceCli {
             where.put("clusterName", cluster.text("name", ""));
             hosts.addAll(node.pages("/v1/ns/catalog/instances", where, "list"));
         }
-        if (format.json()) {
+        if (command.json()) {
             byte[] body = profile.body().getBytes(UTF_8);
-            format.print(
+            command.print(
                     json ->
                             json.raw("service", body)
                                     .raw("instances", TargetNode.toJsonArray(hosts)));
         } else {
-            instances(hosts).print(format.out());
+            instances(hosts).print(command.out());
             if (hasGrpcOwner(node, parameters, hosts)) {
-                format.note(
+                command.note(
                         "pharos: note: instances of gRPC clients stay after a deregistration over"
                                 + " HTTP; pharos service disable stops calls to them");
             }
@@ -143,13 +142,13 @@ public final class ServiceCli {
                 "  pharos service history orders --group shop",
                 "  pharos service history orders --address 10.0.0.7:8080 --json"
             })
-    int history(@Mixin TargetNode target, @Mixin OutputFormat format, @Mixin EventQuery query)
-            throws IOException {
-        JsonObject history = data(target, "/v3/admin/ns/service/history", query.parameters());
+    int history(@Mixin NodeCommand command, @Mixin EventQuery query) throws IOException {
+        JsonObject history =
+                data(command.target(), "/v3/admin/ns/service/history", query.parameters());
         List<JsonObject> events = history.objects("pageItems");
         List<String> silent = history.texts("silentNodes");
-        if (format.json()) {
-            format.print(
+        if (command.json()) {
+            command.print(
                     json ->
                             json.raw("events", TargetNode.toJsonArray(events))
                                     .texts("silentNodes", silent));
@@ -164,19 +163,19 @@ public final class ServiceCli {
                     event.text("node", ""),
                     reason(event));
         }
-        table.print(format.out());
+        table.print(command.out());
         long older = history.number("totalCount", 0) - events.size();
         if (older > 0) {
-            format.err()
+            command.err()
                     .println("pharos: " + older + " older events are left out; --last shows more");
         } else if (events.isEmpty()) {
-            format.err()
+            command.err()
                     .println(
                             "pharos: no such event is known; check the name, --group and"
                                     + " --namespace. Nodes keep only the latest events, and only"
                                     + " while they run");
         }
-        warnOfSilent(format, silent);
+        warnOfSilent(command, silent);
         return 0;
     }
 
@@ -228,21 +227,18 @@ public final class ServiceCli {
                 "  pharos service find 10.0.0.7",
                 "  pharos service find 10.0.0.7:8080 --json"
             })
-    int find(
-            @Mixin TargetNode target,
-            @Mixin OutputFormat format,
-            @Parameters(paramLabel = "IP[:PORT]") String address)
+    int find(@Mixin NodeCommand command, @Parameters(paramLabel = "IP[:PORT]") String address)
             throws IOException {
         Map<String, String> search =
                 Map.of("address", address, "pageSize", String.valueOf(Integer.MAX_VALUE));
-        JsonObject answer = data(target, "/v3/admin/ns/instance/search", search);
+        JsonObject answer = data(command.target(), "/v3/admin/ns/instance/search", search);
         List<JsonObject> found = answer.objects("pageItems");
         List<JsonObject> gone = answer.objects("gone");
         List<String> silent = answer.texts("silentNodes");
         boolean isTruncated = Boolean.parseBoolean(answer.text("goneTruncated", ""));
         int status = found.isEmpty() ? ExitCodes.NEGATIVE : 0;
-        if (format.json()) {
-            format.print(
+        if (command.json()) {
+            command.print(
                     json ->
                             json.raw("instances", TargetNode.toJsonArray(found))
                                     .raw("gone", TargetNode.toJsonArray(gone))
@@ -251,25 +247,25 @@ public final class ServiceCli {
             return status;
         }
         if (found.isEmpty()) {
-            format.err()
+            command.err()
                     .println(
                             "pharos: no instance is at "
                                     + address
                                     + (gone.isEmpty() ? ", and no event tells of one" : " now"));
         } else {
-            foundTable(found).print(format.out());
+            foundTable(found).print(command.out());
         }
         if (!gone.isEmpty()) {
             if (!found.isEmpty()) {
-                format.out().println();
+                command.out().println();
             }
-            goneTable(gone).print(format.out());
+            goneTable(gone).print(command.out());
         }
         if (isTruncated) {
-            format.err()
+            command.err()
                     .println("pharos: instances that are gone may be left out; narrow the address");
         }
-        warnOfSilent(format, silent);
+        warnOfSilent(command, silent);
         return status;
     }
 

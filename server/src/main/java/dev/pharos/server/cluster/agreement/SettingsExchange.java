@@ -2,7 +2,6 @@ package dev.pharos.server.cluster.agreement;
 
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -104,7 +103,7 @@ final class SettingsExchange {
     }
 
     private static ByteReader open(byte[] message) {
-        ByteReader in = new ByteReader(ByteBuffer.wrap(message));
+        ByteReader in = new ByteReader(message);
         int version = in.int32();
         if (version != VERSION) {
             throw in.broken("settings of version " + version + " (expected: " + VERSION + ")");

@@ -20,6 +20,10 @@ public final class ByteReader {
     private final ByteBuffer bytes;
     private final @Nullable StringPool strings;
 
+    public ByteReader(byte[] bytes) {
+        this(ByteBuffer.wrap(bytes));
+    }
+
     /** Creates a reader of the rest of a buffer, which has an array and keeps its position. */
     public ByteReader(ByteBuffer bytes) {
         this(bytes, null);

@@ -1,7 +1,6 @@
 package dev.pharos.server.cluster.codec;
 
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-
+import dev.pharos.server.files.AtomicFile;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -56,9 +55,7 @@ public final class ChecksummedFile {
      * Replaces the file at once, so that a crash of the process leaves the old one or the new one.
      */
     public void replace(Consumer<Consumer<byte[]>> parts) throws IOException {
-        Path next = file.resolveSibling(file.getFileName() + ".new");
-        new ChecksummedFile(next, kind).write(parts);
-        Files.move(next, file, ATOMIC_MOVE);
+        AtomicFile.replace(file, next -> new ChecksummedFile(next, kind).write(parts));
     }
 
     /** Writes the file with all parts that {@code parts} hands over. The caller syncs it. */

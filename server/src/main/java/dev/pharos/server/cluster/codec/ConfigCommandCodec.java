@@ -124,7 +124,7 @@ final class ConfigCommandCodec {
                 out.int64(keepBytes);
                 out.int64(keepSize);
             }
-            case LimitCapacity(Capacity.Subject subject, Capacity.Update update, _) -> {
+            case LimitCapacity(Capacity.Scope subject, Capacity.Update update, _) -> {
                 out.int8(LIMIT_CAPACITY);
                 subject(out, subject);
                 update(out, update);
@@ -274,7 +274,7 @@ final class ConfigCommandCodec {
         };
     }
 
-    static void subject(ByteWriter out, Capacity.Subject subject) {
+    static void subject(ByteWriter out, Capacity.Scope subject) {
         out.int8(
                 switch (subject.kind()) {
                     case GROUP -> OF_GROUP;
@@ -283,9 +283,9 @@ final class ConfigCommandCodec {
         out.text(subject.name());
     }
 
-    static Capacity.Subject subject(ByteReader in) {
+    static Capacity.Scope subject(ByteReader in) {
         int kind = in.int8();
-        return new Capacity.Subject(
+        return new Capacity.Scope(
                 switch (kind) {
                     case OF_GROUP -> Capacity.Kind.GROUP;
                     case OF_NAMESPACE -> Capacity.Kind.NAMESPACE;

@@ -97,7 +97,7 @@ public final class StateSnapshotCodec {
         private final List<ConfigView> views = new ArrayList<>();
         private final List<HistoryRow> history = new ArrayList<>();
         private final List<NamespaceDefinition> namespaces = new ArrayList<>();
-        private final TreeMap<Capacity.Subject, Capacity> capacities = new TreeMap<>();
+        private final TreeMap<Capacity.Scope, Capacity> capacities = new TreeMap<>();
         private final List<NamingState.Snapshot.DurableService> services = new ArrayList<>();
         private final TreeMap<NamingSetting, String> settings = new TreeMap<>();
         private final Subjects subjects;
@@ -276,7 +276,7 @@ public final class StateSnapshotCodec {
                 ConfigCommandCodec.namespace(in), in.text(), in.text(), in.int64(), in.int64());
     }
 
-    private static void capacity(ByteWriter out, Map.Entry<Capacity.Subject, Capacity> one) {
+    private static void capacity(ByteWriter out, Map.Entry<Capacity.Scope, Capacity> one) {
         Capacity capacity = one.getValue();
         ConfigCommandCodec.subject(out, one.getKey());
         out.int32(capacity.quota());

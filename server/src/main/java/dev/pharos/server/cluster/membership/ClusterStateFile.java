@@ -1,13 +1,10 @@
 package dev.pharos.server.cluster.membership;
 
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
-
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
-import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.finding.FindingException;
 import dev.pharos.server.spi.finding.FindingKind;
@@ -109,14 +106,9 @@ public final class ClusterStateFile {
         if (next.equals(content)) {
             return;
         }
-        Path written = file.resolveSibling(file.getFileName() + ".new");
-        new ChecksummedFile(written, KIND).write(parts -> parts.accept(encode(next)));
-        FileUtils.sync(written);
-        Files.move(written, file, ATOMIC_MOVE, REPLACE_EXISTING);
-        Path folder = file.toAbsolutePath().getParent();
-        if (folder != null) {
-            FileUtils.sync(folder);
-        }
+        AtomicFile.replaceDurably(
+                file,
+                path -> new ChecksummedFile(path, KIND).write(parts -> parts.accept(encode(next))));
         content = next;
     }
 

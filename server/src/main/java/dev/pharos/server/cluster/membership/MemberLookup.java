@@ -6,7 +6,6 @@ import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.spi.cluster.PeerLink;
 import dev.pharos.server.spi.cluster.SeedNode;
 import dev.pharos.server.spi.cluster.SeedNodes;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +55,7 @@ final class MemberLookup {
 
         /** Fails: {@code RuntimeException} if the message is invalid or its version is unknown. */
         static Answer decode(byte[] message) {
-            ByteReader in = new ByteReader(ByteBuffer.wrap(message));
+            ByteReader in = new ByteReader(message);
             int version = in.int32();
             if (version != VERSION) {
                 throw in.broken("members of version " + version + " (expected: " + VERSION + ")");

@@ -5,6 +5,7 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.server.cluster.report.NodeTrouble;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Readiness;
+import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.MemberHealth;
 import dev.pharos.server.spi.cluster.RaftControl;
@@ -46,7 +47,7 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     private volatile Optional<Fault> drain = Optional.empty();
     private long nextHandoverMillis = Long.MIN_VALUE;
     private volatile Optional<Fault> unreadyReason = Optional.empty();
-    private volatile boolean closed;
+    private final RepeatingTimer timer = new RepeatingTimer();
 
     /**
      * Parts of the node that can be in trouble.
@@ -67,7 +68,7 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     public static TroubleHandler start(
             NodeRuntime runtime, ClusterMembership membership, Sources sources) {
         var handler = new TroubleHandler(runtime, membership, sources);
-        runtime.tasks().execute(handler::check);
+        handler.timer.startNow(runtime, INTERVAL, handler::check);
         return handler;
     }
 
@@ -123,9 +124,7 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     }
 
     private void check() {
-        if (closed) {
-            return;
-        }
+
         Optional<Fault> disk = sources.member.diskTrouble();
         Optional<Fault> outage =
                 sources.refusal.get().or(sources.member::lag).or(sources.member::isolation);
@@ -146,7 +145,6 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
         setUnreadyReason(
                 outage.filter(_ -> troubledChecks >= SHARED_CHECKS)
                         .or(() -> drained.filter(_ -> irreplaceableChecks < SHARED_CHECKS)));
-        runtime.after(INTERVAL, runtime.tasks(), this::check);
     }
 
     private NodeTrouble trouble(
@@ -230,6 +228,6 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
+        timer.close();
     }
 }

@@ -1,11 +1,14 @@
 package dev.pharos.server.cluster.query;
 
+import static dev.pharos.server.cluster.query.PeerQuery.Format.TEXT;
+
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.ConfigFields;
 import dev.pharos.server.cluster.codec.NamingFields;
+import dev.pharos.server.cluster.query.PeerQuery.Format;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.client.ClientDirectory.ClientInterests;
@@ -20,41 +23,35 @@ import dev.pharos.server.spi.client.ClientDirectory.Relocation;
 import dev.pharos.server.spi.client.ClientDirectory.SubscribedClient;
 import dev.pharos.server.spi.client.ClientDirectory.Usage;
 import dev.pharos.server.spi.client.Subscriber;
+import dev.pharos.server.spi.cluster.PeerLink;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 
 /**
- * Query about clients that one node sends to another, with its binary format.
+ * A query about the clients of a node.
  *
- * @param number identifies the query on the wire, and must never be reused for another one
- * @param subject format of the subject of the query
- * @param answer format of the answer
- * @param run runs the query on the clients of a node
+ * @param run answers the query from the clients of this node
  */
 record ClientQuery<Q, A>(
-        int number,
-        Format<Q> subject,
-        Format<A> answer,
-        BiFunction<ClientDirectory, Q, CompletionStage<A>> run) {
-    private static final Format<String> TEXT = new Format<>(ByteWriter::text, ByteReader::text);
+        PeerQuery<Q, A> wire, BiFunction<ClientDirectory, Q, CompletionStage<A>> run) {
+    private static final Format<ConfigKey> KEY = new Format<>(ConfigFields::key, ConfigFields::key);
 
     static final ClientQuery<ServiceName, List<SubscribedClient>> SUBSCRIBERS =
             new ClientQuery<>(
                     1,
                     new Format<ServiceName>(NamingFields::name, NamingFields::name),
-                    each(new Format<SubscribedClient>(ClientQuery::write, ClientQuery::subscribed)),
+                    new Format<SubscribedClient>(ClientQuery::write, ClientQuery::subscribed)
+                            .list(),
                     ClientDirectory::subscribers);
 
     static final ClientQuery<ConfigKey, Map<String, String>> LISTENERS =
             new ClientQuery<>(
                     2,
-                    new Format<ConfigKey>(ConfigFields::key, ConfigFields::key),
+                    KEY,
                     new Format<Map<String, String>>(ByteWriter::texts, ByteReader::texts),
                     ClientDirectory::listeners);
 
@@ -70,7 +67,7 @@ record ClientQuery<Q, A>(
             new ClientQuery<>(
                     4,
                     TEXT,
-                    each(new Format<NodeLoad>(ClientQuery::write, ClientQuery::load)),
+                    new Format<NodeLoad>(ClientQuery::write, ClientQuery::load).list(),
                     (clients, _) -> clients.loads());
 
     /** Has no subject either. Nodes of version 0.1 do not know it. */
@@ -78,7 +75,7 @@ record ClientQuery<Q, A>(
             new ClientQuery<>(
                     5,
                     TEXT,
-                    each(new Format<NodeResources>(ClientQuery::write, ClientQuery::resources)),
+                    new Format<NodeResources>(ClientQuery::write, ClientQuery::resources).list(),
                     (clients, _) -> clients.resources());
 
     /** Asked by earlier builds of the console, which listed the addresses of clients. */
@@ -86,7 +83,7 @@ record ClientQuery<Q, A>(
             new ClientQuery<>(
                     7,
                     TEXT,
-                    each(TEXT),
+                    TEXT.list(),
                     (clients, search) ->
                             clients.programs(search)
                                     .thenApply(
@@ -101,14 +98,14 @@ record ClientQuery<Q, A>(
             new ClientQuery<>(
                     14,
                     TEXT,
-                    each(
-                            new Format<Program>(
+                    new Format<Program>(
                                     (out, program) -> {
                                         out.text(program.ip());
                                         out.text(program.app());
                                         out.text(program.connection());
                                     },
-                                    in -> new Program(in.text(), in.text(), in.text()))),
+                                    in -> new Program(in.text(), in.text(), in.text()))
+                            .list(),
                     ClientDirectory::programs);
 
     /** Like {@link #RESOURCES}, nodes of version 0.1 do not know it, nor the next one. */
@@ -116,48 +113,48 @@ record ClientQuery<Q, A>(
             new ClientQuery<>(
                     10,
                     TEXT,
-                    each(
-                            new Format<Program>(
+                    new Format<Program>(
                                     (out, program) -> {
                                         out.text(program.ip());
                                         out.text(program.app());
                                     },
-                                    in -> new Program(in.text(), in.text()))),
+                                    in -> new Program(in.text(), in.text()))
+                            .list(),
                     ClientDirectory::programs);
 
     static final ClientQuery<List<String>, List<ClientInterests>> INTERESTS =
             new ClientQuery<>(
                     8,
-                    each(TEXT),
-                    each(new Format<ClientInterests>(ClientQuery::write, ClientQuery::interests)),
+                    TEXT.list(),
+                    new Format<ClientInterests>(ClientQuery::write, ClientQuery::interests).list(),
                     ClientDirectory::interests);
 
     /** Like {@link #RESOURCES}, nodes of version 0.1 do not know it, nor the next one. */
     static final ClientQuery<ConfigKey, List<ListeningClient>> LISTENING =
             new ClientQuery<>(
                     11,
-                    new Format<ConfigKey>(ConfigFields::key, ConfigFields::key),
-                    each(
-                            new Format<ListeningClient>(
+                    KEY,
+                    new Format<ListeningClient>(
                                     (out, one) -> {
                                         write(out, one.client());
                                         out.text(one.md5());
                                     },
-                                    in -> new ListeningClient(subscriber(in), in.text()))),
+                                    in -> new ListeningClient(subscriber(in), in.text()))
+                            .list(),
                     ClientDirectory::listeningClients);
 
     static final ClientQuery<String, List<PushReport>> PUSHES =
             new ClientQuery<>(
                     12,
                     TEXT,
-                    each(new Format<PushReport>(ClientQuery::write, ClientQuery::pushes)),
+                    new Format<PushReport>(ClientQuery::write, ClientQuery::pushes).list(),
                     (clients, _) -> clients.pushes());
 
     /** Moves clients. Like {@link #RESOURCES}, nodes of version 0.1 do not know it. */
     static final ClientQuery<List<Relocation>, Integer> RELOCATE =
             new ClientQuery<>(
                     9,
-                    each(new Format<Relocation>(ClientQuery::write, ClientQuery::relocation)),
+                    new Format<Relocation>(ClientQuery::write, ClientQuery::relocation).list(),
                     new Format<Integer>(ByteWriter::int32, ByteReader::int32),
                     ClientDirectory::relocate);
 
@@ -165,8 +162,8 @@ record ClientQuery<Q, A>(
     static final ClientQuery<List<ConfigKey>, List<Listener>> ALL_LISTENERS =
             new ClientQuery<>(
                     13,
-                    each(new Format<ConfigKey>(ConfigFields::key, ConfigFields::key)),
-                    each(new Format<Listener>(ClientQuery::write, ClientQuery::listener)),
+                    KEY.list(),
+                    new Format<Listener>(ClientQuery::write, ClientQuery::listener).list(),
                     (clients, keys) -> clients.allListeners(keys).thenApply(ClientQuery::own));
 
     static final List<ClientQuery<?, ?>> ALL =
@@ -185,33 +182,16 @@ record ClientQuery<Q, A>(
                     INTERESTS,
                     RELOCATE);
 
-    /** Binary format of a value. */
-    record Format<T>(BiConsumer<ByteWriter, T> write, Function<ByteReader, T> read) {}
-
-    private static <T> Format<List<T>> each(Format<T> one) {
-        return new Format<>((out, all) -> out.each(all, one.write), in -> in.each(one.read));
+    private ClientQuery(
+            int number,
+            Format<Q> question,
+            Format<A> answer,
+            BiFunction<ClientDirectory, Q, CompletionStage<A>> run) {
+        this(new PeerQuery<>(PeerLink.Topic.CLIENT_QUERY, number, question, answer), run);
     }
 
-    /** Encodes the query as a message. */
-    byte[] message(Q value) {
-        ByteWriter out = new ByteWriter();
-        out.int8(number);
-        subject.write.accept(out, value);
-        return out.toBytes();
-    }
-
-    /**
-     * Answers a query from the clients of this node. The number has been read from the message
-     * already.
-     */
-    CompletionStage<byte[]> answer(ByteReader message, ClientDirectory here) {
-        return run.apply(here, subject.read.apply(message))
-                .thenApply(
-                        result -> {
-                            ByteWriter out = new ByteWriter();
-                            answer.write.accept(out, result);
-                            return out.toBytes();
-                        });
+    PeerQuery.Handler<Q, A> answeredBy(ClientDirectory here) {
+        return new PeerQuery.Handler<>(wire, question -> run.apply(here, question));
     }
 
     private static void write(ByteWriter out, SubscribedClient one) {

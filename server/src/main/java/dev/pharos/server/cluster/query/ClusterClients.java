@@ -3,17 +3,12 @@ package dev.pharos.server.cluster.query;
 import static java.util.Comparator.comparing;
 
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.server.cluster.codec.ByteReader;
-import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.PeerLink;
-import dev.pharos.server.spi.cluster.PeerLink.Topic;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -56,7 +51,7 @@ public final class ClusterClients implements ClientDirectory {
      * @param here the clients of this node
      */
     public static ClusterClients open(ClientDirectory here, PeerLink link, ClusterView view) {
-        link.handle(Topic.CLIENT_QUERY, (_, message) -> answer(message, here));
+        PeerQuery.serve(link, ClientQuery.ALL.stream().map(one -> one.answeredBy(here)).toList());
         return new ClusterClients(here, link, view);
     }
 
@@ -84,7 +79,7 @@ public final class ClusterClients implements ClientDirectory {
 
     @Override
     public CompletionStage<Listeners> allListeners(List<ConfigKey> keys) {
-        byte[] message = ClientQuery.ALL_LISTENERS.message(keys);
+
         ClusterView.Cluster cluster = view.now();
         CompletionStage<Listeners> all = here.allListeners(keys);
         for (ClusterView.Node node : cluster.nodes()) {
@@ -92,7 +87,7 @@ public final class ClusterClients implements ClientDirectory {
                 CompletionStage<List<List<Listener>>> answer =
                         node.id()
                                 .filter(link::reaches)
-                                .map(id -> ask(id, message, ClientQuery.ALL_LISTENERS))
+                                .map(id -> ask(id, ClientQuery.ALL_LISTENERS, keys))
                                 .orElseGet(() -> CompletableFuture.completedStage(List.of()));
                 all =
                         all.thenCombine(
@@ -138,11 +133,11 @@ public final class ClusterClients implements ClientDirectory {
     /** Asks again in the older form if the node refuses the query, as one of version 0.3 does. */
     private CompletionStage<List<Program>> programsAt(NodeId node, String search) {
         var older = ClientQuery.PROGRAMS_OF_0_3;
-        return request(node, ClientQuery.PROGRAMS.message(search), ClientQuery.PROGRAMS)
+        return request(node, ClientQuery.PROGRAMS, search)
                 .exceptionallyCompose(
                         failure ->
                                 isRefusal(failure)
-                                        ? request(node, older.message(search), older)
+                                        ? request(node, older, search)
                                         : CompletableFuture.failedStage(failure))
                 .exceptionally(failure -> leaveOut(node, failure));
     }
@@ -179,16 +174,16 @@ public final class ClusterClients implements ClientDirectory {
     }
 
     /** Returns the lists of all nodes as one. */
-    private <Q, T> CompletionStage<List<T>> askAll(ClientQuery<Q, List<T>> query, Q subject) {
-        return ask(query, subject).thenApply(each -> each.stream().flatMap(List::stream).toList());
+    private <Q, T> CompletionStage<List<T>> askAll(ClientQuery<Q, List<T>> query, Q question) {
+        return ask(query, question).thenApply(each -> each.stream().flatMap(List::stream).toList());
     }
 
     /** Returns the answers of all nodes, this one's first. */
-    private <Q, A> CompletionStage<List<A>> ask(ClientQuery<Q, A> query, Q subject) {
-        byte[] message = query.message(subject);
-        CompletionStage<List<A>> all = query.run().apply(here, subject).thenApply(List::of);
+    private <Q, A> CompletionStage<List<A>> ask(ClientQuery<Q, A> query, Q question) {
+
+        CompletionStage<List<A>> all = query.run().apply(here, question).thenApply(List::of);
         for (NodeId node : others()) {
-            all = all.thenCombine(ask(node, message, query), ClusterClients::and);
+            all = all.thenCombine(ask(node, query, question), ClusterClients::and);
         }
         return all;
     }
@@ -202,8 +197,8 @@ public final class ClusterClients implements ClientDirectory {
     }
 
     /** Returns no answer if the node does not respond in time. */
-    private <A> CompletionStage<List<A>> ask(NodeId node, byte[] message, ClientQuery<?, A> query) {
-        return request(node, message, query)
+    private <Q, A> CompletionStage<List<A>> ask(NodeId node, ClientQuery<Q, A> query, Q question) {
+        return request(node, query, question)
                 .thenApply(List::of)
                 .exceptionally(failure -> leaveOut(node, failure));
     }
@@ -216,40 +211,7 @@ public final class ClusterClients implements ClientDirectory {
         return List.of();
     }
 
-    private <A> CompletionStage<A> request(NodeId node, byte[] message, ClientQuery<?, A> query) {
-        return link.request(node, Topic.CLIENT_QUERY, message, TIMEOUT)
-                .thenApply(answer -> query.answer().read().apply(reader(answer)));
-    }
-
-    private static CompletionStage<byte[]> answer(byte[] message, ClientDirectory here) {
-        try {
-            ByteReader in = reader(message);
-            int number = in.int8();
-            for (ClientQuery<?, ?> query : ClientQuery.ALL) {
-                if (query.number() == number) {
-                    return query.answer(in, here).thenCompose(ClusterClients::checkSize);
-                }
-            }
-            return CompletableFuture.failedStage(in.broken("the unknown query " + number));
-        } catch (CodecException | FaultException e) { // if thrown, it would end the connection
-            return CompletableFuture.failedStage(e);
-        }
-    }
-
-    /** Fails for an answer that is too long, because sending it would end the connection. */
-    private static CompletionStage<byte[]> checkSize(byte[] answer) {
-        return answer.length <= PeerLink.MESSAGE_MAX
-                ? CompletableFuture.completedStage(answer)
-                : CompletableFuture.failedStage(
-                        new IllegalStateException(
-                                "an answer of "
-                                        + answer.length
-                                        + " bytes (expected: at most "
-                                        + PeerLink.MESSAGE_MAX
-                                        + ")"));
-    }
-
-    private static ByteReader reader(byte[] bytes) {
-        return new ByteReader(ByteBuffer.wrap(bytes));
+    private <Q, A> CompletionStage<A> request(NodeId node, ClientQuery<Q, A> query, Q question) {
+        return query.wire().ask(link, node, question, TIMEOUT);
     }
 }

@@ -1,136 +1,130 @@
 package dev.pharos.server.cluster.query;
 
-import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
-import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.codec.NamingFields;
+import dev.pharos.server.cluster.query.PeerQuery.Format;
+import dev.pharos.server.cluster.query.PeerQuery.Handler;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.cluster.PeerLink;
 import dev.pharos.server.spi.naming.AddressFilter;
 import dev.pharos.server.spi.naming.InstanceEvent;
 import dev.pharos.server.spi.naming.InstanceRecords;
-import java.nio.ByteBuffer;
+import dev.pharos.server.spi.naming.InstanceRecords.Removal;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Records of another node, which is asked for each call. Its times are moved to the clock of this
- * node if the two clocks provably differ.
+ * The instance records of another node, which is asked for each call. Times are converted to the
+ * clock of this node if the two clocks provably differ.
  *
- * <p>Fails: also for a node of a release without records.
+ * <p>Fails: also if the other node runs a release without records.
  */
-public final class PeerInstanceRecords implements InstanceRecords {
+public record PeerInstanceRecords(NodeRuntime runtime, PeerLink link, NodeId peer)
+        implements InstanceRecords {
     private static final Duration EVENTS_TIMEOUT = Duration.ofSeconds(2);
 
     /** Shorter, because a list of instances waits for it. */
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(1);
 
-    // Numbers of the queries. Another format needs another number.
-    private static final int EVENTS = 1;
-    private static final int CONTACTS = 2;
-    private static final int REMOVALS = 3;
+    private static final Format<ServiceName> SERVICE =
+            new Format<>(NamingFields::name, NamingFields::name);
+    private static final Format<Instances> INSTANCES =
+            new Format<>(Instances::write, Instances::read);
 
-    private final NodeRuntime runtime;
-    private final PeerLink link;
-    private final NodeId peer;
+    private record Instances(ServiceName service, List<Instance.Address> addresses) {
+        static void write(ByteWriter out, Instances some) {
+            NamingFields.name(out, some.service);
+            out.each(some.addresses, InstanceRecordFields::address);
+        }
 
-    private PeerInstanceRecords(NodeRuntime runtime, PeerLink link, NodeId peer) {
-        this.runtime = runtime;
-        this.link = link;
-        this.peer = peer;
+        static Instances read(ByteReader in) {
+            return new Instances(NamingFields.name(in), in.each(InstanceRecordFields::address));
+        }
     }
 
     /** Starts to answer other nodes from {@code here}, and returns the records of each of them. */
     public static Function<NodeId, InstanceRecords> open(
             NodeRuntime runtime, PeerLink link, InstanceRecords here) {
-        link.handle(
-                PeerLink.Topic.INSTANCE_RECORDS,
-                (_, message) -> {
-                    try {
-                        return answer(runtime, here, new ByteReader(ByteBuffer.wrap(message)));
-                    } catch (CodecException
-                            | FaultException e) { // if thrown, it would end the connection
-                        return CompletableFuture.failedStage(e);
-                    }
-                });
+        PeerQuery.serve(
+                link,
+                List.of(
+                        new Handler<>(events(runtime), here::events),
+                        new Handler<>(
+                                contacts(runtime),
+                                some -> here.contacts(some.service, some.addresses)),
+                        new Handler<>(
+                                removals(runtime),
+                                text -> here.removals(new AddressFilter(text)))));
         return peer -> new PeerInstanceRecords(runtime, link, peer);
-    }
-
-    private static CompletionStage<byte[]> answer(
-            NodeRuntime runtime, InstanceRecords here, ByteReader in) {
-        int query = in.int8();
-        return switch (query) {
-            case EVENTS ->
-                    here.events(NamingFields.name(in))
-                            .thenApply(all -> answer(runtime, all, InstanceRecordFields::event));
-            case CONTACTS ->
-                    here.contacts(NamingFields.name(in), in.each(InstanceRecordFields::address))
-                            .thenApply(all -> answer(runtime, all, InstanceRecordFields::contact));
-            case REMOVALS ->
-                    here.removals(new AddressFilter(in.text()))
-                            .thenApply(all -> answer(runtime, all, InstanceRecordFields::removal));
-            default -> throw in.broken("the unknown query " + query);
-        };
-    }
-
-    private static <T> byte[] answer(
-            NodeRuntime runtime, List<T> items, BiConsumer<ByteWriter, T> write) {
-        ByteWriter out = new ByteWriter();
-        out.int64(runtime.millis());
-        out.each(items, write);
-        return out.toBytes();
     }
 
     @Override
     public CompletionStage<List<InstanceEvent>> events(ServiceName service) {
-        return ask(query(EVENTS, service), EVENTS_TIMEOUT, InstanceRecordFields::event);
+        return events(runtime).ask(link, peer, service, EVENTS_TIMEOUT);
     }
 
-    @Override
-    public CompletionStage<List<Removal>> removals(AddressFilter filter) {
-        ByteWriter query = new ByteWriter();
-        query.int8(REMOVALS);
-        query.text(filter.wanted());
-        return ask(query, LIST_TIMEOUT, InstanceRecordFields::removal);
+    private static PeerQuery<ServiceName, List<InstanceEvent>> events(NodeRuntime clock) {
+        return query(1, SERVICE, clock, InstanceRecordFields::event, InstanceRecordFields::event);
     }
 
     @Override
     public CompletionStage<List<Contact>> contacts(
             ServiceName service, List<Instance.Address> addresses) {
-        ByteWriter query = query(CONTACTS, service);
-        query.each(addresses, InstanceRecordFields::address);
-        return ask(query, LIST_TIMEOUT, InstanceRecordFields::contact);
+        return contacts(runtime).ask(link, peer, new Instances(service, addresses), LIST_TIMEOUT);
     }
 
-    private static ByteWriter query(int number, ServiceName service) {
-        ByteWriter out = new ByteWriter();
-        out.int8(number);
-        NamingFields.name(out, service);
-        return out;
+    private static PeerQuery<Instances, List<Contact>> contacts(NodeRuntime clock) {
+        return query(
+                2, INSTANCES, clock, InstanceRecordFields::contact, InstanceRecordFields::contact);
     }
 
-    /** {@code read} gets the milliseconds to add to the times of an item. */
-    private <T> CompletionStage<List<T>> ask(
-            ByteWriter query, Duration timeout, BiFunction<ByteReader, Long, T> read) {
-        long sent = runtime.millis();
-        return link.request(peer, PeerLink.Topic.INSTANCE_RECORDS, query.toBytes(), timeout)
-                .thenApply(
-                        answer -> {
-                            ByteReader in = new ByteReader(ByteBuffer.wrap(answer));
+    @Override
+    public CompletionStage<List<Removal>> removals(AddressFilter filter) {
+        return removals(runtime).ask(link, peer, filter.wanted(), LIST_TIMEOUT);
+    }
+
+    private static PeerQuery<String, List<Removal>> removals(NodeRuntime clock) {
+        return query(
+                3,
+                Format.TEXT,
+                clock,
+                InstanceRecordFields::removal,
+                InstanceRecordFields::removal);
+    }
+
+    /**
+     * Returns a query that is about to be sent. Its answer begins with the time of the answering
+     * node.
+     *
+     * @param read reads an item, and gets the milliseconds to add to its times
+     */
+    private static <Q, T> PeerQuery<Q, List<T>> query(
+            int number,
+            Format<Q> question,
+            NodeRuntime clock,
+            BiConsumer<ByteWriter, T> write,
+            BiFunction<ByteReader, Long, T> read) {
+        long sent = clock.millis();
+        Format<List<T>> answer =
+                new Format<>(
+                        (out, items) -> {
+                            out.int64(clock.millis());
+                            out.each(items, write);
+                        },
+                        in -> {
                             long answered = in.int64();
-                            long shift =
-                                    Math.clamp(answered, sent, Math.max(sent, runtime.millis()))
-                                            - answered;
-                            return in.each(item -> read.apply(item, shift));
+                            long nearest =
+                                    Math.clamp(answered, sent, Math.max(sent, clock.millis()));
+                            return in.each(item -> read.apply(item, nearest - answered));
                         });
+        return new PeerQuery<>(PeerLink.Topic.INSTANCE_RECORDS, number, question, answer);
     }
 }

@@ -26,7 +26,6 @@ import dev.pharos.server.spi.cluster.PeerLink.Topic;
 import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.naming.EphemeralCommandLog;
 import dev.pharos.server.spi.naming.EphemeralReplica;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -379,7 +378,7 @@ public final class EphemeralReplication implements AutoCloseable {
 
     private CompletionStage<byte[]> answer(NodeId from, byte[] message) {
         try {
-            ByteReader in = new ByteReader(ByteBuffer.wrap(message));
+            ByteReader in = new ByteReader(message);
             Optional<Kind> kind = ReplicationMessages.kind(in);
             return kind.isPresent()
                     ? answer(from, kind.get(), in)

@@ -14,7 +14,6 @@ import dev.pharos.core.replication.WriteId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.NamingFields;
-import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -119,7 +118,7 @@ final class ReplicationMessages {
 
     /** Decodes an answer, which must end after these fields. */
     static <T> T read(byte[] answer, Function<ByteReader, T> fields) {
-        ByteReader in = new ByteReader(ByteBuffer.wrap(answer));
+        ByteReader in = new ByteReader(answer);
         T read = fields.apply(in);
         in.end();
         return read;

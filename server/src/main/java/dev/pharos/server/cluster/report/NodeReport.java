@@ -8,7 +8,6 @@ import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.cluster.SeedNodes;
 import dev.pharos.server.spi.log.StateMemoryLimits;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -168,7 +167,7 @@ public record NodeReport(
 
     /** Fails: {@code RuntimeException} if the message is invalid or its version is unknown. */
     public static NodeReport decode(byte[] message) {
-        ByteReader in = new ByteReader(ByteBuffer.wrap(message));
+        ByteReader in = new ByteReader(message);
         int version = in.int32();
         if (version != VERSION) {
             throw in.broken("a report of version " + version + " (expected: " + VERSION + ")");

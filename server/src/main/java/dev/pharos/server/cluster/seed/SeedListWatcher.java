@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.seed;
 
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.finding.FindingException;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
@@ -26,7 +27,7 @@ public final class SeedListWatcher {
     private final SeedListReader reader;
     private volatile SeedList current;
     private volatile Optional<Finding> finding = Optional.empty();
-    private volatile boolean closed;
+    private final RepeatingTimer timer = new RepeatingTimer();
 
     /** Location of the seed list. */
     public sealed interface Location {
@@ -92,13 +93,11 @@ public final class SeedListWatcher {
 
     /** Starts to read the list again at intervals, and runs {@code changed} after each change. */
     public void start(Runnable changed) {
-        if (!closed) {
-            runtime.after(INTERVAL, runtime.tasks(), () -> readAgain(changed));
-        }
+        timer.start(runtime, INTERVAL, runtime.tasks(), () -> readAgain(changed));
     }
 
     public void close() {
-        closed = true;
+        timer.close();
     }
 
     private void readAgain(Runnable changed) {
@@ -123,7 +122,6 @@ public final class SeedListWatcher {
             log(before, current);
             changed.run();
         }
-        start(changed);
     }
 
     /**

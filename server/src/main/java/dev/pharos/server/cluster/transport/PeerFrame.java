@@ -2,7 +2,6 @@ package dev.pharos.server.cluster.transport;
 
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
-import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
 /**
@@ -74,6 +73,6 @@ final class PeerFrame {
     }
 
     ByteReader fields() {
-        return new ByteReader(ByteBuffer.wrap(body));
+        return new ByteReader(body);
     }
 }

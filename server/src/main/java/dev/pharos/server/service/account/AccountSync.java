@@ -11,6 +11,7 @@ import dev.pharos.server.service.account.AccountItem.Membership;
 import dev.pharos.server.service.account.AccountItem.Right;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
@@ -95,7 +96,7 @@ public final class AccountSync {
 
     /** Starts. {@code done} runs on another thread once both sides have been compared. */
     public void start(Runnable done) {
-        runtime.tasks().execute(() -> run(done));
+        new RepeatingTimer().startNow(runtime, TICK, () -> run(done));
     }
 
     private void run(Runnable done) {
@@ -118,7 +119,6 @@ public final class AccountSync {
                         StageFailures.cause(e).getMessage());
             }
         }
-        runtime.after(TICK, runtime.tasks(), () -> run(done));
     }
 
     private boolean isDue() {

@@ -38,31 +38,31 @@ public final class CapacityService {
     }
 
     /** Fails: {@code FaultException}, thrown until this node has caught up. */
-    public Capacity capacity(Capacity.Subject subject) {
+    public Capacity capacity(Capacity.Scope scope) {
         stateMachine.requireCaughtUp();
-        return stateMachine.capacity(subject);
+        return stateMachine.capacity(scope);
     }
 
     /** Returns the number of configurations; for a group, of those in the public namespace. */
-    public long usage(Capacity.Subject subject) {
+    public long usage(Capacity.Scope scope) {
         stateMachine.requireCaughtUp();
-        return switch (subject.kind()) {
-            case NAMESPACE -> count(stateMachine.configs(Namespace.of(subject.name())), "");
+        return switch (scope.kind()) {
+            case NAMESPACE -> count(stateMachine.configs(Namespace.of(scope.name())), "");
             case GROUP ->
-                    subject.name().isEmpty()
+                    scope.name().isEmpty()
                             ? count(stateMachine.configs(), "")
-                            : count(stateMachine.configs(Namespace.PUBLIC), subject.name());
+                            : count(stateMachine.configs(Namespace.PUBLIC), scope.name());
         };
     }
 
     /** Sets a capacity. Fails: {@code Invalid} if no group or namespace can have the name. */
     public CompletionStage<Void> limit(
-            Caller caller, Capacity.Subject subject, Capacity.Update update) {
+            Caller caller, Capacity.Scope scope, Capacity.Update update) {
         writer.access().requireAdmin(caller, "capacities");
-        Optional<Fault> fault = validator.capacity(subject);
+        Optional<Fault> fault = validator.capacity(scope);
         return fault.isPresent()
                 ? OutcomeStages.refused(fault.get())
-                : writer.append(caller, new LimitCapacity(subject, update, runtime.millis()));
+                : writer.append(caller, new LimitCapacity(scope, update, runtime.millis()));
     }
 
     private static long count(Collection<EncodedValue<ConfigView>> views, String group) {

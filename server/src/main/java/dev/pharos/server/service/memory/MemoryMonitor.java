@@ -35,13 +35,7 @@ public final class MemoryMonitor {
 
     /** Checks the gauges once a second from now on. */
     public void start(NodeRuntime runtime) {
-        runtime.after(
-                CHECK_INTERVAL,
-                runtime.tasks(),
-                () -> {
-                    checks.forEach(Runnable::run);
-                    start(runtime);
-                });
+        runtime.every(CHECK_INTERVAL, runtime.tasks(), () -> checks.forEach(Runnable::run));
     }
 
     /** Returns the gauges of all kinds of state. */

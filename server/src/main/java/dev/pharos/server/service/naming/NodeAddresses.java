@@ -29,10 +29,14 @@ public final class NodeAddresses {
 
     /** Notes the members now and then, because the view tells nobody of a change. */
     public void start() {
+        note();
+        runtime.every(INTERVAL, runtime.tasks(), this::note);
+    }
+
+    private void note() {
         for (ClusterView.Node node : view.now().nodes()) {
             node.id().ifPresent(id -> seen.put(id, node.address()));
         }
-        runtime.after(INTERVAL, runtime.tasks(), this::start);
     }
 
     /** Returns the address of a node, or its id if this node has never seen it. */

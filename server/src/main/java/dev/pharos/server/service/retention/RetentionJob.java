@@ -32,11 +32,10 @@ public record RetentionJob(
     public record Retention(Duration history, int versions, InstanceOverride.Retention overrides) {}
 
     public void start() {
-        runtime.after(INTERVAL, runtime.tasks(), this::run);
+        runtime.every(INTERVAL, runtime.tasks(), this::run);
     }
 
     private void run() {
-        start();
         if (!leads.getAsBoolean()) {
             return;
         }

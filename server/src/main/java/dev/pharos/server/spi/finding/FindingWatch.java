@@ -1,6 +1,7 @@
 package dev.pharos.server.spi.finding;
 
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +28,7 @@ public final class FindingWatch implements AutoCloseable {
     private final Supplier<List<Finding>> check;
     private Map<List<String>, Seen> seen = Map.of();
     private Map<List<String>, Finding> reported = Map.of();
-    private volatile boolean closed;
+    private final RepeatingTimer timer = new RepeatingTimer();
 
     /** A finding, and the number of checks in a row that have returned it. */
     private record Seen(Finding finding, long checks) {}
@@ -54,14 +55,12 @@ public final class FindingWatch implements AutoCloseable {
             int checksNeeded,
             Supplier<List<Finding>> check) {
         FindingWatch watch = new FindingWatch(runtime, findings, checksNeeded, check);
-        runtime.tasks().execute(watch::run);
+        watch.timer.startNow(runtime, INTERVAL, watch::run);
         return watch;
     }
 
     private void run() {
-        if (closed) {
-            return;
-        }
+
         Map<List<String>, Seen> now = new LinkedHashMap<>();
         Instant time = Instant.ofEpochMilli(runtime.millis());
         for (Finding finding : check.get()) {
@@ -75,7 +74,6 @@ public final class FindingWatch implements AutoCloseable {
         }
         report(now);
         seen = now;
-        runtime.after(INTERVAL, runtime.tasks(), this::run);
     }
 
     /** Returns a new finding with the time of the reported one that it continues, if any. */
@@ -116,6 +114,6 @@ public final class FindingWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
+        timer.close();
     }
 }

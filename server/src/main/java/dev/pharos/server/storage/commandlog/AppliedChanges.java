@@ -20,7 +20,7 @@ final class AppliedChanges {
 
     private final Deque<Applied> latest = new ArrayDeque<>();
 
-    private record Applied(long revision, UUID operation, String subject) {}
+    private record Applied(long revision, UUID operation, String target) {}
 
     /**
      * Changes that are no longer in the database.
@@ -29,7 +29,7 @@ final class AppliedChanges {
      * @param last last revision that this node had applied
      * @param subjects configurations and namespaces that they had changed, the last ten
      */
-    record Lost(long first, long last, List<String> subjects) {
+    record Lost(long first, long last, List<String> targets) {
         /** Returns the revisions in words. */
         String revisions() {
             return first == last ? "revision " + last : "revisions " + first + " to " + last;
@@ -44,7 +44,7 @@ final class AppliedChanges {
                 new Applied(
                         change.stamp().revision(),
                         change.operation(),
-                        Submission.subjects(change.command()).stream()
+                        Submission.targets(change.command()).stream()
                                 .findFirst()
                                 .map(Object::toString)
                                 .orElse("")));
@@ -70,15 +70,15 @@ final class AppliedChanges {
                         .mapToLong(Applied::revision)
                         .max()
                         .orElse(Math.min(present, oldest - 1));
-        List<String> subjects =
+        List<String> targets =
                 latest.reversed().stream()
-                        .filter(one -> one.revision() > common && !one.subject().isEmpty())
-                        .map(Applied::subject)
+                        .filter(one -> one.revision() > common && !one.target().isEmpty())
+                        .map(Applied::target)
                         .distinct()
                         .limit(NAMED_MAX)
                         .toList();
         return common < applied
-                ? Optional.of(new Lost(common + 1, applied, subjects))
+                ? Optional.of(new Lost(common + 1, applied, targets))
                 : Optional.empty();
     }
 }

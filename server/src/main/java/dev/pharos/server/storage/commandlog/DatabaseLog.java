@@ -8,6 +8,7 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.FindingWatch;
@@ -107,6 +108,7 @@ public final class DatabaseLog implements DatabaseStore {
     private final LocalCopyWriter copy;
     private final Duration writeTimeout;
     private final Duration poll;
+    private final RepeatingTimer watchTimer = new RepeatingTimer();
     private final Semaphore signal = new Semaphore(0);
     private final PendingBarriers barriers = new PendingBarriers();
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
@@ -172,7 +174,7 @@ public final class DatabaseLog implements DatabaseStore {
         // Not a virtual thread: each of the many short waits for the database would cost two more
         // switches of threads.
         runtime.loop("database").execute(log::run);
-        log.watch();
+        log.watchTimer.startNow(runtime, WATCH, log::watch);
         log.switchOver.start();
         return log;
     }
@@ -300,6 +302,7 @@ public final class DatabaseLog implements DatabaseStore {
     @Override
     public void close() {
         closed = true;
+        watchTimer.close();
         findingWatch.close();
         switchOver.close();
         scanner.close();
@@ -326,12 +329,8 @@ public final class DatabaseLog implements DatabaseStore {
 
     /** Refuses what waits while the database does not answer. */
     private void watch() {
-        if (closed) {
-            return;
-        }
         status.refusal().ifPresent(this::refuse);
         writer.giveUp(sentMax(), runtime.nanos());
-        runtime.after(WATCH, runtime.tasks(), this::watch);
     }
 
     /** Returns how long the caller of a change that was sent waits for its outcome. */

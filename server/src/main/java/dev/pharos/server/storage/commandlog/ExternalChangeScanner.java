@@ -172,7 +172,7 @@ final class ExternalChangeScanner implements AutoCloseable {
      * was left out, so that the tables were read again. The scan's own transaction cannot see them.
      */
     private Optional<Set<Object>> changedBetween(long first, long last) throws SQLException {
-        Set<Object> subjects = new HashSet<>();
+        Set<Object> targets = new HashSet<>();
         List<Long> revisions = new ArrayList<>();
         if (last > first) {
             try (Session later = connector.open()) {
@@ -182,12 +182,12 @@ final class ExternalChangeScanner implements AutoCloseable {
                         change -> {
                             if (change.stamp().revision() <= last) {
                                 revisions.add(change.stamp().revision());
-                                subjects.addAll(Submission.subjects(change.command()));
+                                targets.addAll(Submission.targets(change.command()));
                             }
                         });
             }
         }
-        return revisions.size() == last - first ? Optional.of(subjects) : Optional.empty();
+        return revisions.size() == last - first ? Optional.of(targets) : Optional.empty();
     }
 
     private void end() {

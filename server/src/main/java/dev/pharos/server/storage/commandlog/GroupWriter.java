@@ -181,15 +181,15 @@ final class GroupWriter {
                 "change",
                 one.command() instanceof ChangeSet set
                         ? "of " + ConfigKey.brief(set.keys())
-                        : one.subjects().stream().findFirst().map(Object::toString).orElse(""),
+                        : one.targets().stream().findFirst().map(Object::toString).orElse(""),
                 "the database refuses it: " + MysqlErrors.message(e));
     }
 
     private void transact(Session session, List<Submission> group) throws SQLException {
         Set<ConfigKey> keys = new HashSet<>();
         for (Submission one : group) {
-            for (Object subject : one.subjects()) {
-                if (subject instanceof ConfigKey key) {
+            for (Object target : one.targets()) {
+                if (target instanceof ConfigKey key) {
                     keys.add(key);
                 }
             }

@@ -2,6 +2,7 @@ package dev.pharos.server.storage.commandlog;
 
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.store.ConfigReplica;
 import dev.pharos.server.storage.LocalCopy;
 import dev.pharos.server.storage.changelog.DatabaseIdentity;
@@ -25,7 +26,7 @@ final class LocalCopyWriter implements AutoCloseable {
     private final ConfigReplica replica;
     private final ChangeApplier applier;
     private volatile boolean hasStarted;
-    private volatile boolean closed;
+    private final RepeatingTimer timer = new RepeatingTimer();
     private Version saved = new Version(DatabaseIdentity.NONE, 0, -1);
 
     private record Version(long databaseId, int loads, long revision) {}
@@ -52,14 +53,7 @@ final class LocalCopyWriter implements AutoCloseable {
     /** Saves now, and changes at regular intervals from then on. */
     void start() {
         hasStarted = true;
-        runtime.tasks().execute(this::saveRegularly);
-    }
-
-    private void saveRegularly() {
-        if (!closed) {
-            save();
-            runtime.after(INTERVAL, runtime.tasks(), this::saveRegularly);
-        }
+        timer.startNow(runtime, INTERVAL, this::save);
     }
 
     /** Returns whether the copy is current afterwards. */
@@ -86,7 +80,7 @@ final class LocalCopyWriter implements AutoCloseable {
     /** Saves the last changes. */
     @Override
     public void close() {
-        closed = true;
+        timer.close();
         save();
     }
 }

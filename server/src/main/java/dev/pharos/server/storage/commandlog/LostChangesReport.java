@@ -24,11 +24,11 @@ final class LostChangesReport {
 
     void report(AppliedChanges.Lost lost) {
         // Findings need no login, so only the log names configurations.
-        if (!lost.subjects().isEmpty()) {
+        if (!lost.targets().isEmpty()) {
             LOG.warn(
                     "the lost {} had last changed: {}",
                     lost.revisions(),
-                    String.join(", ", lost.subjects()));
+                    String.join(", ", lost.targets()));
         }
         show(FindingKind.CHANGES_LOST.at(lost.revisions()));
     }

@@ -44,12 +44,12 @@ record Submission(
     }
 
     /** Returns the objects that the command changes; none if it concerns all. */
-    List<?> subjects() {
-        return subjects(command);
+    List<?> targets() {
+        return targets(command);
     }
 
     /** Returns the objects that a command changes; none if it concerns all. */
-    static List<?> subjects(ConfigCommand command) {
+    static List<?> targets(ConfigCommand command) {
         return switch (command) {
             case Step step -> List.of(step.key());
             case ChangeSet set -> Stream.concat(set.keys().stream(), Stream.of(RECEIPT)).toList();
@@ -58,7 +58,7 @@ record Submission(
             case CreateNamespace create -> List.of(create.namespace());
             case UpdateNamespace update -> List.of(update.namespace());
             case RemoveNamespace remove -> List.of(remove.namespace());
-            case LimitCapacity limit -> List.of(limit.subject());
+            case LimitCapacity limit -> List.of(limit.scope());
             case PurgeHistory _, TrimHistory _ -> List.of();
         };
     }

@@ -59,12 +59,12 @@ final class SubmissionQueue {
      */
     synchronized List<Submission> take() {
         List<Submission> group = new ArrayList<>();
-        Set<Object> subjects = new HashSet<>();
+        Set<Object> targets = new HashSet<>();
         long size = 0;
         while (!waiting.isEmpty() && group.size() < GROUP_MAX && size < GROUP_BYTES_MAX) {
             Submission one = waiting.getFirst();
             boolean isWanted = !one.reply().isDone();
-            if (isWanted && one.subjects().stream().anyMatch(subjects::contains)) {
+            if (isWanted && one.targets().stream().anyMatch(targets::contains)) {
                 break;
             }
             waiting.removeFirst();
@@ -72,7 +72,7 @@ final class SubmissionQueue {
             bytes -= its;
             if (isWanted) {
                 group.add(one);
-                subjects.addAll(one.subjects());
+                targets.addAll(one.targets());
                 size += its;
             }
         }

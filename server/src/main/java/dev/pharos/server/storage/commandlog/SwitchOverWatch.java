@@ -1,6 +1,7 @@
 package dev.pharos.server.storage.commandlog;
 
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.mysql.MysqlSql;
@@ -25,7 +26,7 @@ final class SwitchOverWatch implements AutoCloseable {
     private volatile Optional<Server> connected = Optional.empty();
 
     private volatile boolean hasSwitched;
-    private volatile boolean closed;
+    private final RepeatingTimer timer = new RepeatingTimer();
 
     private record Server(String name, boolean isWritable) {
         static Server of(Session session) throws SQLException {
@@ -60,15 +61,7 @@ final class SwitchOverWatch implements AutoCloseable {
 
     /** Checks at regular intervals from now on. */
     void start() {
-        runtime.after(
-                INTERVAL,
-                runtime.tasks(),
-                () -> {
-                    if (!closed) {
-                        connected.ifPresent(this::check);
-                        start();
-                    }
-                });
+        timer.start(runtime, INTERVAL, runtime.tasks(), () -> connected.ifPresent(this::check));
     }
 
     private void check(Server before) {
@@ -84,6 +77,6 @@ final class SwitchOverWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
+        timer.close();
     }
 }

@@ -192,11 +192,11 @@ record DataFolderConfigs(
         }
         former.capacities()
                 .forEach(
-                        (subject, capacity) -> {
-                            if (!present.capacities().containsKey(subject)) {
+                        (scope, capacity) -> {
+                            if (!present.capacities().containsKey(scope)) {
                                 commands.add(
                                         new ConfigCommand.LimitCapacity(
-                                                subject, update(capacity), 0));
+                                                scope, update(capacity), 0));
                             }
                         });
         return commands;

@@ -138,18 +138,18 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
                             namespace ->
                                     commands.add(new ConfigCommand.RemoveNamespace(namespace, 0)));
         }
-        Map<Capacity.Subject, Capacity> capacities = new TreeMap<>(wanted.capacities());
+        Map<Capacity.Scope, Capacity> capacities = new TreeMap<>(wanted.capacities());
         if (isExact) {
             present.capacities()
                     .keySet()
-                    .forEach(subject -> capacities.putIfAbsent(subject, Capacity.STANDARD));
+                    .forEach(scope -> capacities.putIfAbsent(scope, Capacity.STANDARD));
         }
         capacities.forEach(
-                (subject, capacity) -> {
-                    if (!capacity.equals(present.capacities().get(subject))) {
+                (scope, capacity) -> {
+                    if (!capacity.equals(present.capacities().get(scope))) {
                         commands.add(
                                 new ConfigCommand.LimitCapacity(
-                                        subject, DataFolderConfigs.update(capacity), 0));
+                                        scope, DataFolderConfigs.update(capacity), 0));
                     }
                 });
         return commands;

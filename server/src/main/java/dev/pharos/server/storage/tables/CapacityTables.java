@@ -20,8 +20,8 @@ final class CapacityTables {
     }
 
     /** Returns all capacities. */
-    SortedMap<Capacity.Subject, Capacity> all(Session session) throws SQLException {
-        SortedMap<Capacity.Subject, Capacity> all = new TreeMap<>();
+    SortedMap<Capacity.Scope, Capacity> all(Session session) throws SQLException {
+        SortedMap<Capacity.Scope, Capacity> all = new TreeMap<>();
         for (Capacity.Kind kind : Capacity.Kind.values()) {
             read(session, kind, "", all);
         }
@@ -29,12 +29,12 @@ final class CapacityTables {
     }
 
     /** Returns the capacity of one subject if it is set, and locks it. */
-    SortedMap<Capacity.Subject, Capacity> lock(Session session, Capacity.Subject subject)
+    SortedMap<Capacity.Scope, Capacity> lock(Session session, Capacity.Scope scope)
             throws SQLException {
-        SortedMap<Capacity.Subject, Capacity> found = new TreeMap<>();
-        String where = " WHERE " + column(subject.kind()) + " = ? FOR UPDATE";
-        read(session, subject.kind(), where, found, subject.name());
-        found.keySet().removeIf(one -> !one.equals(subject));
+        SortedMap<Capacity.Scope, Capacity> found = new TreeMap<>();
+        String where = " WHERE " + column(scope.kind()) + " = ? FOR UPDATE";
+        read(session, scope.kind(), where, found, scope.name());
+        found.keySet().removeIf(one -> !one.equals(scope));
         return found;
     }
 
@@ -42,7 +42,7 @@ final class CapacityTables {
             Session session,
             Capacity.Kind kind,
             String where,
-            SortedMap<Capacity.Subject, Capacity> found,
+            SortedMap<Capacity.Scope, Capacity> found,
             Object... values)
             throws SQLException {
         Capacity standard = Capacity.STANDARD;
@@ -54,7 +54,7 @@ final class CapacityTables {
                         + where,
                 row ->
                         found.put(
-                                new Capacity.Subject(kind, row.text(1)),
+                                new Capacity.Scope(kind, row.text(1)),
                                 new Capacity(
                                         orElse(row.number(2), standard.quota()),
                                         orElse(row.number(3), standard.contentMax()),
@@ -74,16 +74,16 @@ final class CapacityTables {
      */
     void write(
             WriteBatch batch,
-            Capacity.Subject subject,
+            Capacity.Scope scope,
             Capacity capacity,
             boolean isNew,
             long atMillis) {
-        String table = table(subject.kind());
+        String table = table(scope.kind());
         if (isNew) {
             batch.append(
                     table,
                     new Row()
-                            .with(column(subject.kind()), subject.name())
+                            .with(column(scope.kind()), scope.name())
                             .with("quota", capacity.quota())
                             .with("max_size", capacity.contentMax())
                             .with("max_aggr_count", capacity.aggregatesMax())
@@ -99,14 +99,14 @@ final class CapacityTables {
                         + " gmt_modified = "
                         + zone.place()
                         + " WHERE "
-                        + column(subject.kind())
+                        + column(scope.kind())
                         + " = ?",
                 capacity.quota(),
                 capacity.contentMax(),
                 capacity.aggregatesMax(),
                 capacity.aggregateMax(),
                 zone.value(atMillis),
-                subject.name());
+                scope.name());
     }
 
     private static String table(Capacity.Kind kind) {

@@ -58,7 +58,7 @@ public final class TableComparison {
      * @param subject as that of a command which changes it
      * @param name of a gray release; empty for the others
      */
-    public record Item(Object subject, String name) {}
+    public record Item(Object target, String name) {}
 
     /**
      * Result.
@@ -120,7 +120,7 @@ public final class TableComparison {
             }
         }
         ours.keySet().stream()
-                .filter(item -> !others.containsKey(item) && !ignored.contains(item.subject()))
+                .filter(item -> !others.containsKey(item) && !ignored.contains(item.target()))
                 .forEach(missing::add);
         return new Differences(
                 missing,
@@ -129,7 +129,7 @@ public final class TableComparison {
                         || others.entrySet().stream()
                                 .anyMatch(
                                         one ->
-                                                !ignored.contains(one.getKey().subject())
+                                                !ignored.contains(one.getKey().target())
                                                         && !one.getValue()
                                                                 .equals(ours.get(one.getKey()))));
     }

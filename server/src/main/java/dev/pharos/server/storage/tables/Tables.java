@@ -278,7 +278,7 @@ public final class Tables {
             long revision,
             Collection<ConfigView> views,
             Collection<NamespaceDefinition> namespaces,
-            SortedMap<Capacity.Subject, Capacity> capacities) {
+            SortedMap<Capacity.Scope, Capacity> capacities) {
         ConfigState state = new ConfigState();
         state.restore(
                 new Snapshot(
@@ -370,11 +370,10 @@ public final class Tables {
 
     private WrittenChange limit(Transaction to, LimitCapacity command, long revision)
             throws SQLException {
-        SortedMap<Capacity.Subject, Capacity> before =
-                capacities.lock(to.session(), command.subject());
+        SortedMap<Capacity.Scope, Capacity> before = capacities.lock(to.session(), command.scope());
         ConfigState state = state(revision, List.of(), List.of(), before);
         state.apply(command);
-        for (Map.Entry<Capacity.Subject, Capacity> entry : state.capacities().entrySet()) {
+        for (Map.Entry<Capacity.Scope, Capacity> entry : state.capacities().entrySet()) {
             capacities.write(
                     to.batch(),
                     entry.getKey(),

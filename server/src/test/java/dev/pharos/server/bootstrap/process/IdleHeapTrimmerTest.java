@@ -45,7 +45,7 @@ final class IdleHeapTrimmerTest {
 
     @BeforeEach
     void begin() {
-        new IdleHeapTrimmer(runtime, heap).scheduleCheck();
+        new IdleHeapTrimmer(runtime, heap).start();
     }
 
     @Test

@@ -128,7 +128,7 @@ final class RandomCommands {
             case 9 -> new ConfigCommand.CancelPublication(random.nextInt(3), random.nextLong());
             default ->
                     new ConfigCommand.LimitCapacity(
-                            new Capacity.Subject(
+                            new Capacity.Scope(
                                     random.nextBoolean()
                                             ? Capacity.Kind.GROUP
                                             : Capacity.Kind.NAMESPACE,

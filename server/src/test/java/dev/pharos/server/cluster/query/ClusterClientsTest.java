@@ -9,7 +9,6 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.raft.InProcessLinks;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.client.ClientDirectory;
@@ -18,7 +17,6 @@ import dev.pharos.server.spi.cluster.ClusterView.Cluster;
 import dev.pharos.server.spi.cluster.ClusterView.Node;
 import dev.pharos.server.spi.cluster.PeerLink;
 import dev.pharos.server.spi.cluster.PeerLiveness;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -132,10 +130,8 @@ final class ClusterClientsTest {
                 .handle(
                         PeerLink.Topic.CLIENT_QUERY,
                         (_, message) -> {
-                            ByteReader in = new ByteReader(ByteBuffer.wrap(message));
-                            return in.int8() == ClientQuery.PROGRAMS_OF_0_3.number()
-                                    ? ClientQuery.PROGRAMS_OF_0_3.answer(in, old)
-                                    : CompletableFuture.failedStage(in.broken("an unknown query"));
+                            return PeerQuery.dispatch(
+                                    message, List.of(ClientQuery.PROGRAMS_OF_0_3.answeredBy(old)));
                         });
 
         await().untilAsserted(
@@ -170,7 +166,7 @@ final class ClusterClientsTest {
                         .request(
                                 own.get(1).id(),
                                 PeerLink.Topic.CLIENT_QUERY,
-                                ClientQuery.LOADS.message(""),
+                                ClientQuery.LOADS.wire().message(""),
                                 Duration.ofSeconds(5));
 
         assertThat(answer)

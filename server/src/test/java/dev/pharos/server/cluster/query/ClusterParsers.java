@@ -81,8 +81,8 @@ public final class ClusterParsers {
     private static Parser queries() {
         List<Function<ByteReader, ?>> readers = new ArrayList<>();
         for (ClientQuery<?, ?> query : ClientQuery.ALL) {
-            readers.add(query.subject().read());
-            readers.add(query.answer().read());
+            readers.add(query.wire().question().read());
+            readers.add(query.wire().answer().read());
         }
         Consumer<ByteWriter> sample =
                 out -> {
@@ -94,7 +94,7 @@ public final class ClusterParsers {
         List<Consumer<ByteWriter>> samples =
                 new ArrayList<>(Collections.nCopies(readers.size(), sample));
         samples.set(
-                readers.indexOf(ClientQuery.ALL_LISTENERS.answer().read()),
+                readers.indexOf(ClientQuery.ALL_LISTENERS.wire().answer().read()),
                 out -> {
                     out.int32(1);
                     for (int i = 0; i < 9; i++) {

@@ -1,0 +1,86 @@
+package dev.pharos.server.cluster.query;
+
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.codec.ByteReader;
+import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.CodecException;
+import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerLink.Topic;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/**
+ * A typed question to another node. Its message begins with the number of the query.
+ *
+ * @param number identifies the query within its topic, and must never be reused for another query
+ */
+record PeerQuery<Q, A>(Topic topic, int number, Format<Q> question, Format<A> answer) {
+    /** The binary format of a value. */
+    record Format<T>(BiConsumer<ByteWriter, T> write, Function<ByteReader, T> read) {
+        static final Format<String> TEXT = new Format<>(ByteWriter::text, ByteReader::text);
+
+        /** Returns the format of a list of such values. */
+        Format<List<T>> list() {
+            return new Format<>((out, all) -> out.each(all, write), in -> in.each(read));
+        }
+    }
+
+    /** A query, and the code that answers it on this node. */
+    record Handler<Q, A>(PeerQuery<Q, A> query, Function<Q, CompletionStage<A>> run) {
+        private CompletionStage<byte[]> answer(ByteReader in) {
+            return run.apply(query.question.read.apply(in)).thenApply(query::encodeAnswer);
+        }
+    }
+
+    /** Asks a node. Fails: as {@link PeerLink#request}, and if the node does not know the query. */
+    CompletionStage<A> ask(PeerLink link, NodeId node, Q value, Duration timeout) {
+        return link.request(node, topic, message(value), timeout)
+                .thenApply(bytes -> answer.read.apply(new ByteReader(bytes)));
+    }
+
+    byte[] message(Q value) {
+        ByteWriter out = new ByteWriter();
+        out.int8(number);
+        question.write.accept(out, value);
+        return out.toBytes();
+    }
+
+    /** Answers these queries from now on. All of them must have the same topic. */
+    static void serve(PeerLink link, List<? extends Handler<?, ?>> handlers) {
+        link.handle(handlers.getFirst().query().topic, (_, message) -> dispatch(message, handlers));
+    }
+
+    static CompletionStage<byte[]> dispatch(
+            byte[] message, List<? extends Handler<?, ?>> handlers) {
+        try {
+            ByteReader in = new ByteReader(message);
+            int number = in.int8();
+            for (Handler<?, ?> handler : handlers) {
+                if (handler.query.number == number) {
+                    return handler.answer(in);
+                }
+            }
+            throw in.broken("the unknown query " + number);
+        } catch (CodecException | FaultException e) { // if thrown, it would end the connection
+            return CompletableFuture.failedStage(e);
+        }
+    }
+
+    /** Fails for an answer that is too long, because sending it would end the connection. */
+    private byte[] encodeAnswer(A value) {
+        ByteWriter out = new ByteWriter();
+        answer.write.accept(out, value);
+        byte[] bytes = out.toBytes();
+        if (bytes.length > PeerLink.MESSAGE_MAX) {
+            throw new IllegalStateException(
+                    "an answer of %d bytes (expected: at most %d)"
+                            .formatted(bytes.length, PeerLink.MESSAGE_MAX));
+        }
+        return bytes;
+    }
+}
