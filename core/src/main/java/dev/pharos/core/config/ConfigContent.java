@@ -3,7 +3,6 @@ package dev.pharos.core.config;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.memory.MemorySize;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -51,11 +50,10 @@ public record ConfigContent(
     /** Returns this content. Fails: as {@link #text}. */
     public ConfigContent requireReadable() {
         if (!isReadable) {
-            throw new FaultException(
-                    new Fault.Unavailable(
-                            text,
-                            "add a missing key to the file that pharos.encryption.key-file names;"
-                                    + " publish over a damaged text with curl or a client"));
+            throw FaultException.unavailable(
+                    text,
+                    "add a missing key to the file that pharos.encryption.key-file names;"
+                            + " publish over a damaged text with curl or a client");
         }
         return this;
     }

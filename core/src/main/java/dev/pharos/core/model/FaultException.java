@@ -1,5 +1,7 @@
 package dev.pharos.core.model;
 
+import java.util.Optional;
+
 /**
  * Exception with which services and their adapters report a {@link Fault}. The {@code core} module
  * returns outcomes instead of throwing.
@@ -16,5 +18,35 @@ public final class FaultException extends RuntimeException {
 
     public Fault fault() {
         return fault;
+    }
+
+    public static FaultException invalid(String field, String value, String expected) {
+        return new FaultException(new Fault.Invalid(field, value, expected));
+    }
+
+    public static FaultException unavailable(String cause, String remedy) {
+        return new FaultException(new Fault.Unavailable(cause, remedy));
+    }
+
+    public static FaultException notFound(String kind, String name) {
+        return new FaultException(new Fault.NotFound(kind, name));
+    }
+
+    public static FaultException tooLarge(String field, long size, long limit) {
+        return new FaultException(new Fault.TooLarge(field, size, limit));
+    }
+
+    public static FaultException failedPrecondition(String kind, String name, String reason) {
+        return new FaultException(new Fault.FailedPrecondition(kind, name, reason));
+    }
+
+    public static FaultException denied(String action, String resource) {
+        return new FaultException(new Fault.Denied(action, resource));
+    }
+
+    public static void throwIfPresent(Optional<Fault> fault) {
+        if (fault.isPresent()) {
+            throw new FaultException(fault.get());
+        }
     }
 }

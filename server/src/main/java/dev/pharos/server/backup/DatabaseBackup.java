@@ -4,7 +4,6 @@ import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.review.ReviewState;
 import dev.pharos.core.review.ReviewView;
@@ -66,9 +65,8 @@ public record DatabaseBackup(
             }
             LockSupport.parkNanos(ATTEMPT_PAUSE.toNanos());
         }
-        throw new FaultException(
-                new Fault.Unavailable(
-                        "no backup: change requests are being published", "try again"));
+        throw FaultException.unavailable(
+                "no backup: change requests are being published", "try again");
     }
 
     private Backup write(StateSnapshot snapshot) {
@@ -82,8 +80,7 @@ public record DatabaseBackup(
                 throw e;
             }
         } catch (IOException e) {
-            throw new FaultException(
-                    new Fault.Unavailable("no backup: " + e.getMessage(), "see the log file"));
+            throw FaultException.unavailable("no backup: " + e.getMessage(), "see the log file");
         }
     }
 

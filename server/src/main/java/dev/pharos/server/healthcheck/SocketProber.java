@@ -21,19 +21,11 @@ import java.util.concurrent.CompletionStage;
  * Health check by connecting to a port. HTTP checks also request a page and read the status, MySQL
  * checks read the greeting.
  */
-public final class SocketProber implements Prober {
+public record SocketProber(NodeRuntime runtime, AllowedNetworks allowed) implements Prober {
     private static final int FIRST_LINE_MAX = 32;
     private static final int OK = 200;
     private static final int FOUND = 302;
     private static final int BUSY = 503;
-
-    private final NodeRuntime runtime;
-    private final AllowedNetworks allowed;
-
-    public SocketProber(NodeRuntime runtime, AllowedNetworks allowed) {
-        this.runtime = runtime;
-        this.allowed = allowed;
-    }
 
     /** Closes the socket at the deadline, whatever the check is waiting for. */
     @Override

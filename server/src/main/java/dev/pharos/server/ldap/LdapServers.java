@@ -8,7 +8,6 @@ import com.unboundid.ldap.sdk.NameResolver;
 import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.extensions.StartTLSExtendedRequest;
 import com.unboundid.util.ssl.HostNameSSLSocketVerifier;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.ldap.ServerOrder.Server;
 import dev.pharos.server.spi.finding.FindingKind;
@@ -115,10 +114,9 @@ final class LdapServers {
                 }
             }
         }
-        throw new FaultException(
-                new Fault.Unavailable(
-                        "the LDAP directory cannot be used (" + String.join("; ", causes) + ")",
-                        "try again later, or use a local account"));
+        throw FaultException.unavailable(
+                "the LDAP directory cannot be used (" + String.join("; ", causes) + ")",
+                "try again later, or use a local account");
     }
 
     /** Returns a server for each address of each URL, and adds a cause for each unknown name. */

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  *
  * <p>Source: Nacos 2.x, which resets some of these gauges at midnight; Pharos does not.
  */
-final class NacosMetrics implements MultiCollector {
+record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements MultiCollector {
     private static final String MONITOR = "nacos_monitor";
     private static final String TIMER = "nacos_timer_seconds";
     private static final double MILLIS = 1000;
@@ -33,14 +33,6 @@ final class NacosMetrics implements MultiCollector {
 
     /** Cost of pushes before the first push. */
     private static final double NEVER = -1;
-
-    private final Meters meters;
-    private final Supplier<NodeGauges> gauges;
-
-    NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) {
-        this.meters = meters;
-        this.gauges = gauges;
-    }
 
     @Override
     public MetricSnapshots collect() {

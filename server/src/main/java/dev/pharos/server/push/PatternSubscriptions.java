@@ -1,6 +1,5 @@
 package dev.pharos.server.push;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NamePattern;
 import dev.pharos.server.spi.client.NameListener;
@@ -80,8 +79,7 @@ public final class PatternSubscriptions<N> {
         Map<PushChannel, Subscription<N>> same = byPattern.get(subscription.pattern);
         if (same == null) {
             if (byPattern.size() >= patternsMax) {
-                throw new FaultException(
-                        new Fault.TooLarge("patterns", byPattern.size() + 1L, patternsMax));
+                throw FaultException.tooLarge("patterns", byPattern.size() + 1L, patternsMax);
             }
             same = new ConcurrentHashMap<>();
             byPattern.put(subscription.pattern, same);

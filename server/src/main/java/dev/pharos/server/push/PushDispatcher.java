@@ -445,11 +445,10 @@ public final class PushDispatcher {
     private void requireMemory() {
         PushSettings.Memory memory = settings.memory();
         if (bytes.get() + waiting.get() * SUBSCRIPTION_BYTES > memory.max()) {
-            throw new FaultException(
-                    new Fault.Unavailable(
-                            "subscriptions and listeners use all of the %d MB for them (%s)"
-                                    .formatted(memory.max() >> 20, memory.key()),
-                            "give the node a larger heap, or the clients more nodes"));
+            throw FaultException.unavailable(
+                    "subscriptions and listeners use all of the %d MB for them (%s)"
+                            .formatted(memory.max() >> 20, memory.key()),
+                    "give the node a larger heap, or the clients more nodes");
         }
     }
 

@@ -6,7 +6,6 @@ import dev.pharos.core.access.Permission;
 import dev.pharos.core.access.User;
 import dev.pharos.core.command.Right;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
@@ -47,7 +46,7 @@ public final class AccessControl {
     public void require(Caller caller, Action action, Resource resource) {
         if (!permits(caller, action, resource)) {
             String verb = action == Action.READ ? "read" : "change";
-            throw new FaultException(new Fault.Denied(verb, resource.toString()));
+            throw FaultException.denied(verb, resource.toString());
         }
     }
 
@@ -126,7 +125,7 @@ public final class AccessControl {
     /** Requires an administrator; {@code what} completes the sentence <i>no permission to …</i>. */
     public void requireAdmin(Caller caller, String what) {
         if (!isAdmin(caller)) {
-            throw new FaultException(new Fault.Denied("administer", what));
+            throw FaultException.denied("administer", what);
         }
     }
 
@@ -162,7 +161,7 @@ public final class AccessControl {
      */
     public void requireRead(Caller caller, ConfigKey key, String requested) {
         if (!permits(caller, Action.READ, Resource.of(key))) {
-            throw new FaultException(new Fault.Denied("read", requested));
+            throw FaultException.denied("read", requested);
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.pharos.server.service;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import java.util.List;
 
@@ -32,8 +31,7 @@ public record Page<T>(long total, long number, long pages, List<T> items) {
 
         private static void require(String field, long value, int least) {
             if (value < least) {
-                throw new FaultException(
-                        new Fault.Invalid(field, Long.toString(value), least + " or more"));
+                throw FaultException.invalid(field, Long.toString(value), least + " or more");
             }
         }
     }

@@ -245,10 +245,9 @@ public final class ConfigStateMachine implements ConfigReplica {
     public Optional<HistoryRow.RowWithBody> historyRow(long number) {
         Optional<HistoryRow.Body> body = configHistoryStore.load(number);
         if (body.isEmpty() && isKnown(number)) {
-            throw new FaultException(
-                    new Fault.Unavailable(
-                            "the body of history row " + number + " is lost",
-                            "other rows can be read; a backup may contain this one"));
+            throw FaultException.unavailable(
+                    "the body of history row " + number + " is lost",
+                    "other rows can be read; a backup may contain this one");
         }
         return body.flatMap(found -> withBody(number, found));
     }

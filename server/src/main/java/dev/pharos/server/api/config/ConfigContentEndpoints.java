@@ -11,7 +11,6 @@ import dev.pharos.core.config.ConfigReader;
 import dev.pharos.core.config.ConfigView.SelectedVersion;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -107,11 +106,7 @@ public record ConfigContentEndpoints(ConfigService configs) implements Endpoints
         ConfigKey key = request.get(KEY);
         ConfigContent found =
                 configs.select(request.caller(), key, request.get(READER))
-                        .orElseThrow(
-                                () ->
-                                        new FaultException(
-                                                new Fault.NotFound(
-                                                        "configuration", key.toString())))
+                        .orElseThrow(() -> FaultException.notFound("configuration", key.toString()))
                         .content();
         return ConfigResponses.asJson(Results.text(found.text()))
                 .withHeader("Config-Type", found.type())

@@ -205,8 +205,7 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
     private HttpResponse detail(Request request) {
         Optional<Configuration> found = formal(request);
         if (found.isEmpty() && request.api() == Api.ADMIN_V3) {
-            throw new FaultException(
-                    new Fault.NotFound("configuration", request.get(KEY).toString()));
+            throw FaultException.notFound("configuration", request.get(KEY).toString());
         }
         String namespace = requestedTenant(request).orElse(request.get(KEY).namespace().id());
         return found.map(one -> Results.object(json -> ConfigInfoJson.detail(json, one, namespace)))

@@ -1,6 +1,5 @@
 package dev.pharos.server.api.config;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.service.config.ListenedConfig;
 import java.net.URLDecoder;
@@ -91,6 +90,6 @@ final class ListenRequest {
     }
 
     private static FaultException invalid(String value) {
-        return new FaultException(new Fault.Invalid("Listening-Configs", value, EXPECTED));
+        return FaultException.invalid("Listening-Configs", value, EXPECTED);
     }
 }

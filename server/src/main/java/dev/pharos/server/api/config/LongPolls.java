@@ -6,7 +6,6 @@ import static dev.pharos.server.api.endpoint.Field.header;
 import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.config.ConfigReader;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -103,10 +102,7 @@ public final class LongPolls implements Endpoints {
                         poll.changed(found);
                         return poll.response();
                     }
-                    Optional<Fault> unready = readiness.unreadyReason();
-                    if (unready.isPresent()) {
-                        throw new FaultException(unready.get());
-                    }
+                    FaultException.throwIfPresent(readiness.unreadyReason());
                     try {
                         park(poll, caller, Duration.ofMillis(hold), call);
                         var _ =

@@ -18,7 +18,6 @@ import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.endpoint.Endpoint;
@@ -202,7 +201,7 @@ public record ConsoleConfigEndpoints(
         List<Long> ids =
                 lists.find(caller, request.get(FILTER)).stream().map(Configuration::id).toList();
         if (ids.isEmpty()) {
-            throw new FaultException(new Fault.NotFound("configuration", "to export"));
+            throw FaultException.notFound("configuration", "to export");
         }
         ConfigSearch all = new ConfigSearch(namespace, "", "", "", List.of(), List.of(), false);
         // Without ids, the export also names gray releases that have no formal version.

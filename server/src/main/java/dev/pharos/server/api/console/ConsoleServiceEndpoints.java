@@ -10,7 +10,6 @@ import static dev.pharos.server.api.naming.NamingParams.CLUSTER;
 import static dev.pharos.server.api.naming.NamingParams.SERVICE;
 import static java.util.Objects.requireNonNull;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceCluster;
@@ -244,7 +243,7 @@ public record ConsoleServiceEndpoints(
     private HttpResponse listInstances(Request request) {
         Page.Request wanted = request.get(PAGE);
         if (wanted.size() > PAGE_MAX) {
-            throw new FaultException(new Fault.TooLarge("pageSize", wanted.size(), PAGE_MAX));
+            throw FaultException.tooLarge("pageSize", wanted.size(), PAGE_MAX);
         }
         ServiceView view = catalog.get(request.caller(), request.get(SERVICE));
         InstanceCluster cluster = NamingJson.cluster(view, request.get(CLUSTER));

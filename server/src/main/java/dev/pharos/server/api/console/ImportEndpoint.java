@@ -4,7 +4,6 @@ import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -72,10 +71,8 @@ public final class ImportEndpoint implements Endpoints {
     private HttpResponse start(Request request) {
         Caller caller = request.caller();
         if (!importing.tryAcquire()) {
-            throw new FaultException(
-                    new Fault.Unavailable(
-                            "another import is in progress at this node",
-                            "try again when it has ended"));
+            throw FaultException.unavailable(
+                    "another import is in progress at this node", "try again when it has ended");
         }
         ImportStream stream = new ImportStream();
         tasks.execute(

@@ -1,6 +1,5 @@
 package dev.pharos.server.api.endpoint;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.http.Authenticator;
 import dev.pharos.server.api.http.HttpCall;
@@ -150,8 +149,7 @@ public final class Operation {
 
     private CompletionStage<HttpResponse> serve(HttpCall call, String route) {
         if (access() == Access.LOCAL_ADMIN && !call.isFromThisMachine()) {
-            throw new FaultException(
-                    new Fault.Denied("call", route + " from elsewhere than this node's machine"));
+            throw FaultException.denied("call", route + " from elsewhere than this node's machine");
         }
         Variant chosen = variants.getLast();
         for (Variant variant : variants) {

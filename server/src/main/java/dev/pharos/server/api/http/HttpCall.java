@@ -2,7 +2,6 @@ package dev.pharos.server.api.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -123,9 +122,8 @@ public final class HttpCall {
 
     /** Returns the refusal of different values. It omits them, because they may be passwords. */
     public static FaultException conflictingValues(String name) {
-        return new FaultException(
-                new Fault.Invalid(
-                        name, "given more than once, with different values", "one value"));
+        return FaultException.invalid(
+                name, "given more than once, with different values", "one value");
     }
 
     /**

@@ -3,7 +3,6 @@ package dev.pharos.server.api.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.http.HttpCall.Upload;
 import java.nio.ByteBuffer;
@@ -139,8 +138,7 @@ sealed interface RequestParameters {
 
     /** Returns the error for a request with too many parameters. */
     static FaultException tooMany() {
-        return new FaultException(
-                new Fault.TooLarge("number of parameters", COUNT_MAX + 1, COUNT_MAX));
+        return FaultException.tooLarge("number of parameters", COUNT_MAX + 1, COUNT_MAX);
     }
 
     /**
@@ -243,9 +241,8 @@ sealed interface RequestParameters {
             String value = decode(raw, from, to, true, charset, anyBytes);
             if (value == null) {
                 String sent = new String(raw, from, to - from, ISO_8859_1);
-                throw new FaultException(
-                        new Fault.Invalid(
-                                name, sent, isEncoded(raw, from, to) ? IN_UTF_8 : ENCODED));
+                throw FaultException.invalid(
+                        name, sent, isEncoded(raw, from, to) ? IN_UTF_8 : ENCODED);
             }
             return value;
         }
@@ -349,7 +346,7 @@ sealed interface RequestParameters {
             String value = text(body, from, to, charset);
             if (value == null) {
                 String sent = new String(body, from, to - from, ISO_8859_1);
-                throw new FaultException(new Fault.Invalid(name, sent, IN_UTF_8));
+                throw FaultException.invalid(name, sent, IN_UTF_8);
             }
             return value;
         }
@@ -397,7 +394,7 @@ sealed interface RequestParameters {
         }
 
         private static FaultException broken(String found, String expected) {
-            return new FaultException(new Fault.Invalid("multipart body", found, expected));
+            return FaultException.invalid("multipart body", found, expected);
         }
     }
 }

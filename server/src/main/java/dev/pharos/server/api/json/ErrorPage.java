@@ -9,16 +9,10 @@ import java.util.Locale;
  * The JSON error document for requests that reach no endpoint, with the members that clients of
  * Nacos parse. Source: golden 12-naming-v1-service, 24-config-v1-bad-input.
  */
-public final class ErrorPage {
+public record ErrorPage(Instant at) {
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSxxx", Locale.ROOT)
                     .withZone(ZoneOffset.UTC);
-
-    private final Instant at;
-
-    public ErrorPage(Instant at) {
-        this.at = at;
-    }
 
     public byte[] json(int status, String error, String message, String path) {
         return JsonWriter.object(

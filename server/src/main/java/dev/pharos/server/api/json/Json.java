@@ -7,7 +7,6 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -111,7 +110,7 @@ public final class Json {
         try {
             return parser.apply(text);
         } catch (InvalidJsonException broken) {
-            throw new FaultException(new Fault.Invalid(name, text, expected + broken.getMessage()));
+            throw FaultException.invalid(name, text, expected + broken.getMessage());
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.pharos.server.api.json;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import java.util.Locale;
 import java.util.NavigableMap;
@@ -74,6 +73,6 @@ public final class MetadataParser {
     }
 
     private static FaultException invalid(String text) {
-        return new FaultException(new Fault.Invalid("metadata", text, EXPECTED));
+        return FaultException.invalid("metadata", text, EXPECTED);
     }
 }

@@ -5,7 +5,6 @@ import static dev.pharos.server.api.endpoint.Field.text;
 import static dev.pharos.server.api.naming.NamingParams.SERVICE;
 
 import dev.pharos.core.model.ClientId;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
@@ -123,7 +122,7 @@ public record ClientEndpoints(
                         .toList();
         ClientId client = new ClientId(id);
         if (published.isEmpty() && !instances.connections().contains(client)) {
-            throw new FaultException(new Fault.NotFound("client", id));
+            throw FaultException.notFound("client", id);
         }
         return new Found(client, published);
     }

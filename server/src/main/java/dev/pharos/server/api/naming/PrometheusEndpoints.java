@@ -3,7 +3,6 @@ package dev.pharos.server.api.naming;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Field.pathEnd;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
@@ -52,9 +51,8 @@ public record PrometheusEndpoints(
 
     private HttpResponse all(Request request) {
         if (!isEnabled) {
-            throw new FaultException(
-                    new Fault.Denied(
-                            "read", "this list: nacos.prometheus.metrics.enabled is false"));
+            throw FaultException.denied(
+                    "read", "this list: nacos.prometheus.metrics.enabled is false");
         }
         return response(catalog.services(request.caller()), _ -> true);
     }

@@ -100,8 +100,6 @@ public record BackupEndpoints(
     private DatabaseControl control() {
         String reason = "this node keeps its configurations in its data folder";
         return database.orElseThrow(
-                () ->
-                        new FaultException(
-                                new Fault.FailedPrecondition("database", "recovery", reason)));
+                () -> FaultException.failedPrecondition("database", "recovery", reason));
     }
 }

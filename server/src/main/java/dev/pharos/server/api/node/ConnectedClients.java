@@ -3,7 +3,6 @@ package dev.pharos.server.api.node;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import com.sun.management.OperatingSystemMXBean;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.spi.NodeAddress;
@@ -253,7 +252,7 @@ public final class ConnectedClients {
         } catch (NumberFormatException _) {
             // refused below
         }
-        throw new FaultException(new Fault.Invalid(field, text, "ip:port"));
+        throw FaultException.invalid(field, text, "ip:port");
     }
 
     /** Sorts clients by id, which begins with the time at which they connected. */

@@ -4,7 +4,6 @@ import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -68,11 +67,10 @@ public record MaintenanceEndpoints(
     private Maintenance cluster() {
         return maintenance.orElseThrow(
                 () ->
-                        new FaultException(
-                                new Fault.FailedPrecondition(
-                                        "node",
-                                        view.now().ownNode().address().toString(),
-                                        "runs standalone, so there is no other node")));
+                        FaultException.failedPrecondition(
+                                "node",
+                                view.now().ownNode().address().toString(),
+                                "runs standalone, so there is no other node"));
     }
 
     private static HttpResponse show(ListPreview preview) {

@@ -123,8 +123,7 @@ public record RaftEndpoints(ClusterView view, RaftControl control) implements En
             String leader =
                     cluster.leader().map(node -> node.address().toString()).orElse("the leader");
             return failedStage(
-                    new FaultException(
-                            new Fault.Unavailable("this node does not lead", "ask " + leader)));
+                    FaultException.unavailable("this node does not lead", "ask " + leader));
         }
         return control.transferLeadership(target.get().id().orElseThrow());
     }
@@ -141,6 +140,6 @@ public record RaftEndpoints(ClusterView view, RaftControl control) implements En
     }
 
     private static CompletionStage<Void> refused(String field, String value, String expected) {
-        return failedStage(new FaultException(new Fault.Invalid(field, value, expected)));
+        return failedStage(FaultException.invalid(field, value, expected));
     }
 }

@@ -1,10 +1,8 @@
 package dev.pharos.server.api.node;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.http.Route;
 import dev.pharos.server.spi.Readiness;
-import java.util.Optional;
 
 /** Refuses the calls of clients at a node that was removed, whose state no longer changes. */
 public record RemovalGate(Readiness readiness) {
@@ -16,10 +14,7 @@ public record RemovalGate(Readiness readiness) {
                 ? route
                 : route.servedBy(
                         call -> {
-                            Optional<Fault> removed = readiness.removedReason();
-                            if (removed.isPresent()) {
-                                throw new FaultException(removed.get());
-                            }
+                            FaultException.throwIfPresent(readiness.removedReason());
                             return route.handler().serve(call);
                         });
     }

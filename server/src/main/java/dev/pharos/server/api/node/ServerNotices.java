@@ -1,6 +1,5 @@
 package dev.pharos.server.api.node;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -33,8 +32,7 @@ public final class ServerNotices {
     public static String announcement(Optional<String> requested, ServerState state) {
         String language = requested.orElse(CHINESE);
         if (!LANGUAGE.matcher(language).matches()) {
-            throw new FaultException(
-                    new Fault.Invalid("language", language, "a language such as en-US"));
+            throw FaultException.invalid("language", language, "a language such as en-US");
         }
         if (state.login().isRequired()) {
             return "";

@@ -11,12 +11,7 @@ import java.util.Set;
  * Error responses of the accounts in v1: as those of configurations, but status 400 for whatever
  * the state forbids. Source: golden 61-auth-v1.
  */
-final class AuthErrorResponder implements ErrorResponder {
-    private final ErrorResponder others;
-
-    AuthErrorResponder(ErrorResponder others) {
-        this.others = others;
-    }
+record AuthErrorResponder(ErrorResponder others) implements ErrorResponder {
 
     @Override
     public HttpResponse response(HttpCall call, Throwable failure) {

@@ -16,15 +16,9 @@ import java.util.Set;
  *
  * <p>Source: golden 10 to 12 for the status codes; the texts are those of Pharos.
  */
-final class NamingErrorResponder implements ErrorResponder {
+record NamingErrorResponder(NodeRuntime runtime) implements ErrorResponder {
     private static final Set<String> METHODS =
             Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS");
-
-    private final NodeRuntime runtime;
-
-    NamingErrorResponder(NodeRuntime runtime) {
-        this.runtime = runtime;
-    }
 
     @Override
     public HttpResponse response(HttpCall call, Throwable failure) {

@@ -1,6 +1,5 @@
 package dev.pharos.server.api.rpc;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.json.JsonObject;
@@ -78,9 +77,8 @@ record AgentRpc(AgentService agents, Executor encoder) {
         List<String> versions =
                 sent.stream().map(one -> one.text("version", "")).distinct().toList();
         if (versions.size() != 1) {
-            throw new FaultException(
-                    new Fault.Invalid(
-                            "endpoints", String.join(", ", versions), "endpoints of one version"));
+            throw FaultException.invalid(
+                    "endpoints", String.join(", ", versions), "endpoints of one version");
         }
         List<AgentEndpoint> offered = sent.stream().map(AgentJson::endpoint).toList();
         return AiRequests.register(

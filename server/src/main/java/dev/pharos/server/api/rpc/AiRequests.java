@@ -1,6 +1,5 @@
 package dev.pharos.server.api.rpc;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.grpc.Payload;
@@ -30,9 +29,8 @@ final class AiRequests {
         if (call.hasText(DEREGISTER)) {
             return answer(call, DEREGISTER, deregister);
         }
-        throw new FaultException(
-                new Fault.Invalid(
-                        "type", call.json().text("type", ""), REGISTER + " or " + DEREGISTER));
+        throw FaultException.invalid(
+                "type", call.json().text("type", ""), REGISTER + " or " + DEREGISTER);
     }
 
     /** {@code type} is that of the response. */
@@ -64,6 +62,6 @@ final class AiRequests {
     }
 
     static FaultException missing(String name) {
-        return new FaultException(new Fault.Invalid(name, "", "a value"));
+        return FaultException.invalid(name, "", "a value");
     }
 }

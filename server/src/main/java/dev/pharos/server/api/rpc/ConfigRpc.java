@@ -8,7 +8,6 @@ import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.grpc.Payload;
@@ -30,7 +29,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /** Handlers of requests for configurations. Source: Nacos 2.5.1 and 3.0.3. */
-final class ConfigRpc {
+record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
     private static final byte[] DONE = RpcResponses.success(_ -> {});
 
     /** Error code in a response when the configuration does not exist. */
@@ -45,18 +44,8 @@ final class ConfigRpc {
      */
     private static final int INLINE_LENGTH_MAX = 256 << 10;
 
-    private final ConfigService configs;
-    private final Redirects redirects;
-    private final Executor encoder;
-
     /** Key of the response to a query among the cached forms of a configuration. */
     private record Form(String md5, Optional<GrayRelease.Rule> rule) {}
-
-    ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
-        this.configs = configs;
-        this.redirects = redirects;
-        this.encoder = encoder;
-    }
 
     /** Returns the handler of each type of request. */
     Map<String, Answerer> table() {
@@ -201,9 +190,8 @@ final class ConfigRpc {
         for (JsonObject context : call.json().objects("configListenContexts")) {
             ListenedConfig listening = listened(context);
             if (listening.length() > ListenedConfig.LENGTH_MAX) {
-                throw new FaultException(
-                        new Fault.TooLarge(
-                                "dataId", listening.length(), ListenedConfig.LENGTH_MAX));
+                throw FaultException.tooLarge(
+                        "dataId", listening.length(), ListenedConfig.LENGTH_MAX);
             }
             named.add(listening);
         }

@@ -224,8 +224,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     private static FaultException tooMany(String what) {
-        return new FaultException(
-                new Fault.TooLarge(what, SUBSCRIPTIONS_MAX + 1L, SUBSCRIPTIONS_MAX));
+        return FaultException.tooLarge(what, SUBSCRIPTIONS_MAX + 1L, SUBSCRIPTIONS_MAX);
     }
 
     void removeListened(ConfigKey key) {

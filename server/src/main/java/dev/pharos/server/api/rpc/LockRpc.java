@@ -2,7 +2,6 @@ package dev.pharos.server.api.rpc;
 
 import dev.pharos.core.lock.LockName;
 import dev.pharos.core.lock.LockOutcome;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.grpc.PushRequest;
@@ -114,7 +113,7 @@ final class LockRpc implements Answerer {
     }
 
     private static FaultException invalid(String field, String value, String expected) {
-        return new FaultException(new Fault.Invalid(field, value, expected));
+        return FaultException.invalid(field, value, expected);
     }
 
     /** Tells a waiter to ask again. The service repeats it while the turn lasts. */

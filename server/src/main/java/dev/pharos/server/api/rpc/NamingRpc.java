@@ -1,6 +1,5 @@
 package dev.pharos.server.api.rpc;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
@@ -20,7 +19,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /** Handlers of naming requests. Source: Nacos 2.5.1 and 3.0.3. */
-final class NamingRpc {
+record NamingRpc(
+        InstanceService instanceService,
+        ServiceCatalogService catalog,
+        SubscriptionService subscriptions,
+        Redirects redirects,
+        Executor encoder) {
     private static final String REGISTER = "registerInstance";
     private static final String DEREGISTER = "deregisterInstance";
     private static final String REGISTER_ALL = "batchRegisterInstance";
@@ -28,25 +32,6 @@ final class NamingRpc {
     private static final byte[] REGISTERED = done(REGISTER);
     private static final byte[] DEREGISTERED = done(DEREGISTER);
     private static final byte[] REGISTERED_ALL = done(REGISTER_ALL);
-
-    private final InstanceService instanceService;
-    private final ServiceCatalogService catalog;
-    private final SubscriptionService subscriptions;
-    private final Redirects redirects;
-    private final Executor encoder;
-
-    NamingRpc(
-            InstanceService instanceService,
-            ServiceCatalogService catalog,
-            SubscriptionService subscriptions,
-            Redirects redirects,
-            Executor encoder) {
-        this.instanceService = instanceService;
-        this.catalog = catalog;
-        this.subscriptions = subscriptions;
-        this.redirects = redirects;
-        this.encoder = encoder;
-    }
 
     /** Returns the handler of each type of request. */
     Map<String, Answerer> table() {
@@ -204,8 +189,7 @@ final class NamingRpc {
     private static JsonObject described(RpcCall call) {
         return call.json()
                 .object("instance")
-                .orElseThrow(
-                        () -> new FaultException(new Fault.Invalid("instance", "", "an object")));
+                .orElseThrow(() -> FaultException.invalid("instance", "", "an object"));
     }
 
     private static Instance instance(ServiceName service, JsonObject json, boolean ephemeral) {
@@ -226,7 +210,6 @@ final class NamingRpc {
     }
 
     private static FaultException unknownType(RpcCall call, String expected) {
-        return new FaultException(
-                new Fault.Invalid("type", call.json().text("type", ""), expected));
+        return FaultException.invalid("type", call.json().text("type", ""), expected);
     }
 }

@@ -42,8 +42,7 @@ final class PatternRpc<N> implements Answerer {
         String text = call.json().text("groupKeyPattern", "");
         String[] parts = text.split(SEPARATOR, -1);
         if (parts.length != 3 || text.length() > LENGTH_MAX) {
-            throw new FaultException(
-                    new Fault.Invalid("groupKeyPattern", text, "namespace>>group>>name"));
+            throw FaultException.invalid("groupKeyPattern", text, "namespace>>group>>name");
         }
         NamePattern pattern =
                 new NamePattern(format.namespace().apply(parts[0]), parts[1], parts[2]);
@@ -54,8 +53,7 @@ final class PatternRpc<N> implements Answerer {
                 yield RpcResponses.now(call, _ -> {});
             }
             case String type ->
-                    throw new FaultException(
-                            new Fault.Invalid("watchType", type, "WATCH or CANCEL_WATCH"));
+                    throw FaultException.invalid("watchType", type, "WATCH or CANCEL_WATCH");
         };
     }
 

@@ -1,6 +1,5 @@
 package dev.pharos.server.api.transfer;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -192,6 +191,6 @@ final class ArchiveMetadata {
     }
 
     private static FaultException invalid(String expected) {
-        return new FaultException(new Fault.Invalid(FILE, "unreadable", expected));
+        return FaultException.invalid(FILE, "unreadable", expected);
     }
 }

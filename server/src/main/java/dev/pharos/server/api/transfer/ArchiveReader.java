@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.model.CommaList;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.transfer.FileRemark.Kind;
 import dev.pharos.server.api.transfer.ZipReader.PackedFile;
@@ -152,8 +151,7 @@ final class ArchiveReader {
             return TextEncoding.withoutMark(
                     utf8(bytes).orElseGet(() -> new String(bytes, TextEncoding.detect(bytes))));
         } catch (ZipException e) {
-            throw new FaultException(
-                    new Fault.Invalid(name, "unreadable", "a text; " + e.getMessage()));
+            throw FaultException.invalid(name, "unreadable", "a text; " + e.getMessage());
         }
     }
 

@@ -69,12 +69,10 @@ final class ZipReader {
             throw damaged();
         }
         if (headers.size() > filesMax) {
-            throw new FaultException(
-                    new Fault.TooLarge("files in the archive", headers.size(), filesMax));
+            throw FaultException.tooLarge("files in the archive", headers.size(), filesMax);
         }
         if (unpacked > unpackedMaxBytes) {
-            throw new FaultException(
-                    new Fault.TooLarge("unpacked file in bytes", unpacked, unpackedMaxBytes));
+            throw FaultException.tooLarge("unpacked file in bytes", unpacked, unpackedMaxBytes);
         }
     }
 
@@ -256,7 +254,6 @@ final class ZipReader {
     }
 
     private static FaultException damaged() {
-        return new FaultException(
-                new Fault.Invalid("file", "damaged or cut off", "a whole zip file"));
+        return FaultException.invalid("file", "damaged or cut off", "a whole zip file");
     }
 }

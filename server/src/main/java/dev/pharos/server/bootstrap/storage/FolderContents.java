@@ -9,7 +9,6 @@ import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.Replacements;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.cluster.raft.history.HistoryFiles;
@@ -76,10 +75,9 @@ record FolderContents(
                 LockSupport.parkNanos(CUT_PAUSE.toNanos());
             }
         } catch (IOException e) {
-            throw new FaultException(
-                    new Fault.Unavailable(
-                            "former contents are not erased: " + e.getMessage(),
-                            "Pharos tries again by itself"));
+            throw FaultException.unavailable(
+                    "former contents are not erased: " + e.getMessage(),
+                    "Pharos tries again by itself");
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
  * Format: magic number, version; parts, each with its length and CRC32C; a length of -1, and the
  * number of parts.
  */
-public final class ChecksummedFile {
+public record ChecksummedFile(Path file, Kind kind) {
     private static final int END = -1;
     private static final int HEADER_BYTES = Long.BYTES + Integer.BYTES;
 
@@ -27,9 +27,6 @@ public final class ChecksummedFile {
     private static final int FRAME_BYTES = 2 * Integer.BYTES;
 
     private static final int BUFFER_BYTES = 1 << 16;
-
-    private final Path file;
-    private final Kind kind;
 
     /**
      * Type of such a file.
@@ -44,11 +41,6 @@ public final class ChecksummedFile {
         public Kind(String name, long magic, int version) {
             this(name, magic, version, version);
         }
-    }
-
-    public ChecksummedFile(Path file, Kind kind) {
-        this.file = file;
-        this.kind = kind;
     }
 
     /**

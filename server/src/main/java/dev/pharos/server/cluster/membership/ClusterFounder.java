@@ -1,6 +1,5 @@
 package dev.pharos.server.cluster.membership;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.cluster.membership.ClusterStateFile.Stage;
 import dev.pharos.server.cluster.report.ClusterObservation;
@@ -53,20 +52,18 @@ final class ClusterFounder {
     void formWithout(String text) {
         Optional<String> cluster = parts.stateFile().content().cluster();
         if (cluster.isPresent()) {
-            throw new FaultException(
-                    new Fault.FailedPrecondition(
-                            "cluster",
-                            cluster.get(),
-                            "is founded already; to remove a node, delete it from all lists"));
+            throw FaultException.failedPrecondition(
+                    "cluster",
+                    cluster.get(),
+                    "is founded already; to remove a node, delete it from all lists");
         }
         SeedNodes seeds = SeedNodes.parse(text, "without", parts.self().address().port());
         for (SeedNode seed : seeds.seeds()) {
             if (parts.seedWatcher().current().seeds().find(seed.address()).isEmpty()) {
-                throw new FaultException(
-                        new Fault.Invalid(
-                                "without",
-                                seed.toString(),
-                                "nodes of the list " + parts.seedWatcher().current().seeds()));
+                throw FaultException.invalid(
+                        "without",
+                        seed.toString(),
+                        "nodes of the list " + parts.seedWatcher().current().seeds());
             }
         }
         excluded = Optional.of(excluded.map(before -> before.union(seeds)).orElse(seeds));

@@ -1,6 +1,5 @@
 package dev.pharos.server.cluster.membership;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.report.ClusterObservation;
@@ -127,7 +126,7 @@ public final class ClusterMaintenance implements Maintenance {
     private static Node find(Cluster cluster, NodeAddress address) {
         List<NodeAddress> all = cluster.nodes().stream().map(Node::address).toList();
         if (!all.contains(address)) {
-            throw new FaultException(new Fault.Invalid("to", address.toString(), "one of " + all));
+            throw FaultException.invalid("to", address.toString(), "one of " + all);
         }
         return cluster.nodes().get(all.indexOf(address));
     }
@@ -204,6 +203,6 @@ public final class ClusterMaintenance implements Maintenance {
     }
 
     private static FaultException refused(String cause, String remedy) {
-        return new FaultException(new Fault.Unavailable(cause, remedy));
+        return FaultException.unavailable(cause, remedy);
     }
 }

@@ -1,6 +1,5 @@
 package dev.pharos.server.cluster.membership;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.membership.MembershipChange.Membership;
@@ -51,7 +50,7 @@ record ListCheck(
             entries = 0;
         }
         if (entries > ENTRIES_MAX) {
-            throw new FaultException(new Fault.TooLarge("nodes", entries, ENTRIES_MAX));
+            throw FaultException.tooLarge("nodes", entries, ENTRIES_MAX);
         }
         return new SeedListReader(
                 new SeedListWatcher.Settings(

@@ -21,18 +21,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Cluster status, derived from this node's view of the membership. */
-final class MembershipView implements ClusterView {
+record MembershipView(ClusterMembership membership) implements ClusterView {
     /** Time out of reach after which clients connected to a node count as gone. */
     private static final Duration DOWN_AFTER = Duration.ofSeconds(10);
 
     /** Offset from the HTTP port to the gRPC port of a node that has not reported it. */
     private static final int GRPC_PORT_OFFSET = 1000;
-
-    private final ClusterMembership membership;
-
-    MembershipView(ClusterMembership membership) {
-        this.membership = membership;
-    }
 
     @Override
     public Cluster now() {

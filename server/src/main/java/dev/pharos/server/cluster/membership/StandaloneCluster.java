@@ -1,6 +1,5 @@
 package dev.pharos.server.cluster.membership;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.spi.NodeAddress;
@@ -55,7 +54,6 @@ public final class StandaloneCluster implements ClusterView, FormationControl {
 
     @Override
     public void formWithout(String nodes) {
-        throw new FaultException(
-                new Fault.Unavailable("this node runs standalone", "start it in cluster mode"));
+        throw FaultException.unavailable("this node runs standalone", "start it in cluster mode");
     }
 }

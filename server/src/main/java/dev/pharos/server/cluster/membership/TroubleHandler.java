@@ -109,10 +109,9 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
                                                             ? "it has no leader"
                                                             : node.problem()))
                             .collect(Collectors.joining());
-            throw new FaultException(
-                    new Fault.Unavailable(
-                            "not drained, as no other node can serve the clients" + others,
-                            "bring another node back, or end its trouble, first"));
+            throw FaultException.unavailable(
+                    "not drained, as no other node can serve the clients" + others,
+                    "bring another node back, or end its trouble, first");
         }
         LOG.info("draining");
         Findings.Finding finding = FindingKind.NODE_DRAINING.at(cluster.ownNode().address());

@@ -1,7 +1,6 @@
 package dev.pharos.server.cluster.raft;
 
 import com.alipay.sofa.jraft.Closure;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.membership.ConsensusGroup;
@@ -149,7 +148,7 @@ final class RaftGroup implements ConsensusGroup {
     private static FaultException refused(NodeId node, String outcome, String reason) {
         LOG.info("node={} is not {} reason=\"{}\"", node, outcome, reason);
         String cause = "node " + node + " is not " + outcome + ": " + reason;
-        return new FaultException(new Fault.Unavailable(cause, "Pharos tries again by itself"));
+        return FaultException.unavailable(cause, "Pharos tries again by itself");
     }
 
     /**

@@ -435,17 +435,15 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     private static FaultException notTransferred(String reason) {
-        return new FaultException(
-                new Fault.Unavailable(
-                        "leadership was not transferred: " + reason, "see `pharos status`"));
+        return FaultException.unavailable(
+                "leadership was not transferred: " + reason, "see `pharos status`");
     }
 
     private Backup newest() {
         try {
             return new BackupFile(member().orElseThrow().newestSnapshot(), runtime.millis());
         } catch (IOException e) {
-            throw new FaultException(
-                    new Fault.Unavailable("no backup: " + e.getMessage(), "see the log file"));
+            throw FaultException.unavailable("no backup: " + e.getMessage(), "see the log file");
         }
     }
 

@@ -27,22 +27,12 @@ import java.util.function.Consumer;
  * and are applied by the address's owner, which keeps them in order; if the owner does not answer,
  * this node applies them itself.
  */
-final class EphemeralCommandRouter implements EphemeralCommandLog {
-    private final EphemeralCommandLog local;
-    private final EphemeralReplication replication;
-    private final PeerLink link;
-    private final ReplicationSettings settings;
-
-    EphemeralCommandRouter(
-            EphemeralReplication replication,
-            EphemeralCommandLog local,
-            PeerLink link,
-            ReplicationSettings settings) {
-        this.local = local;
-        this.replication = replication;
-        this.link = link;
-        this.settings = settings;
-    }
+record EphemeralCommandRouter(
+        EphemeralReplication replication,
+        EphemeralCommandLog local,
+        PeerLink link,
+        ReplicationSettings settings)
+        implements EphemeralCommandLog {
 
     @Override
     public CompletionStage<NamingOutcome> append(EphemeralCommand command) {

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  * instead. A new file replaces the old one atomically. A crash of the process leaves one of the two
  * intact; after a crash of the machine both may be damaged.
  */
-final class EphemeralSnapshotFile {
+record EphemeralSnapshotFile(Path file) {
     private static final ChecksummedFile.Kind KIND =
             new ChecksummedFile.Kind(
                     "snapshot of instances", 0x504841524f535049L, 2, 1); // "PHAROSPI"
@@ -36,12 +36,6 @@ final class EphemeralSnapshotFile {
     private static final int SERVICE = 2;
     private static final int VERSIONS = 3;
     private static final int ENTRY = 4;
-
-    private final Path file;
-
-    EphemeralSnapshotFile(Path file) {
-        this.file = file;
-    }
 
     void write(EphemeralSnapshot snapshot) throws IOException {
         new ChecksummedFile(file, KIND)

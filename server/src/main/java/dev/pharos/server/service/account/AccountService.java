@@ -396,19 +396,19 @@ public final class AccountService {
     private static void checkName(String field, String name) {
         check(field, name, NAME_MAX);
         if (Caller.BUILT_IN.contains(name)) {
-            throw new FaultException(new Fault.Invalid(field, name, "another name"));
+            throw FaultException.invalid(field, name, "another name");
         }
     }
 
     private static void check(String field, String value, int max) {
         if (value.isBlank()) {
-            throw new FaultException(new Fault.Invalid(field, "", "a value"));
+            throw FaultException.invalid(field, "", "a value");
         }
         AllowedCharacters.PRINTED
                 .expected(value, max)
                 .ifPresent(
                         expected -> {
-                            throw new FaultException(new Fault.Invalid(field, value, expected));
+                            throw FaultException.invalid(field, value, expected);
                         });
     }
 }

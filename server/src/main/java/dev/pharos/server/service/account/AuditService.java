@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  *
  * <p>Limit: the last {@value #SHOWN_MAX} changes. Thread: any; takes a moment.
  */
-public final class AuditService {
+public record AuditService(
+        SubjectMachine<?, AccessView> accounts, ConfigStateMachine configs, AccessControl access) {
     private static final int SHOWN_MAX = 5_000;
 
     /** A database keeps whole seconds, so the numbers in the ids order changes of the same time. */
@@ -29,10 +30,6 @@ public final class AuditService {
             Comparator.comparingLong(Change::atMillis)
                     .thenComparingInt(one -> one.id().length())
                     .thenComparing(Change::id);
-
-    private final SubjectMachine<?, AccessView> accounts;
-    private final ConfigStateMachine configs;
-    private final AccessControl access;
 
     /** A change, in words. {@code id} is the number of its audit entry, or of its history row. */
     public record Change(String id, long atMillis, Author author, String change) {}
@@ -56,15 +53,6 @@ public final class AuditService {
             return part.isEmpty()
                     || whole.toLowerCase(Locale.ROOT).contains(part.toLowerCase(Locale.ROOT));
         }
-    }
-
-    public AuditService(
-            SubjectMachine<?, AccessView> accounts,
-            ConfigStateMachine configs,
-            AccessControl access) {
-        this.accounts = accounts;
-        this.configs = configs;
-        this.access = access;
     }
 
     /** Returns the last changes, newest first. Fails: {@code Denied}, thrown. */

@@ -7,7 +7,6 @@ import dev.pharos.core.access.AccessCommand.RevokeRole;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.User;
 import dev.pharos.core.config.Author;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Directory;
@@ -29,28 +28,16 @@ import java.util.stream.Stream;
  *
  * <p>Thread: any; blocks.
  */
-final class DirectoryAccounts {
+record DirectoryAccounts(
+        NodeRuntime runtime,
+        SubjectMachine<?, AccessView> accounts,
+        AccessWriter writer,
+        Directory directory) {
     static final String PREFIX = "LDAP_";
 
     private static final String BCRYPT_DIGITS =
             "./ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
     private static final int BCRYPT_LENGTH = 53;
-
-    private final NodeRuntime runtime;
-    private final SubjectMachine<?, AccessView> accounts;
-    private final AccessWriter writer;
-    private final Directory directory;
-
-    DirectoryAccounts(
-            NodeRuntime runtime,
-            SubjectMachine<?, AccessView> accounts,
-            AccessWriter writer,
-            Directory directory) {
-        this.runtime = runtime;
-        this.accounts = accounts;
-        this.writer = writer;
-        this.directory = directory;
-    }
 
     /** Returns whether an account belongs to a user of a directory. */
     static boolean owns(String account) {
@@ -99,7 +86,7 @@ final class DirectoryAccounts {
                         new RevokeRole(role, Optional.of(name), by, now));
             }
         }
-        return user(name).orElseThrow(() -> new FaultException(new Fault.NotFound("user", name)));
+        return user(name).orElseThrow(() -> FaultException.notFound("user", name));
     }
 
     /**
@@ -126,11 +113,8 @@ final class DirectoryAccounts {
     private void requireNoLocalTwin(String name) {
         for (User user : accounts.view().users().values()) {
             if (!owns(user.name()) && user.name().equalsIgnoreCase(name)) {
-                throw new FaultException(
-                        new Fault.FailedPrecondition(
-                                "user",
-                                name,
-                                "the local account " + user.name() + " has its name"));
+                throw FaultException.failedPrecondition(
+                        "user", name, "the local account " + user.name() + " has its name");
             }
         }
     }

@@ -115,10 +115,7 @@ final class DirectoryLogins {
         Lock turn = turns.get(Math.floorMod(Objects.hash(ip, folded), TURNS));
         await(turn);
         try {
-            Optional<Fault> refusal = failedLogins.refusal(ip, folded);
-            if (refusal.isPresent()) {
-                throw new FaultException(refusal.get());
-            }
+            FaultException.throwIfPresent(failedLogins.refusal(ip, folded));
             Optional<Person> person =
                     !name.isBlank() && AccountService.isName(DirectoryAccounts.PREFIX + name)
                             ? directory.authenticate(name, password)
@@ -145,10 +142,9 @@ final class DirectoryLogins {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        throw new FaultException(
-                new Fault.Unavailable(
-                        "the LDAP directory cannot be used (an earlier login still waits for it)",
-                        "try again later, or use a local account"));
+        throw FaultException.unavailable(
+                "the LDAP directory cannot be used (an earlier login still waits for it)",
+                "try again later, or use a local account");
     }
 
     private void remember(String typed, User user, String password) {

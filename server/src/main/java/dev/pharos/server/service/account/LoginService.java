@@ -173,10 +173,7 @@ public final class LoginService {
             if (recent.isPresent()) {
                 return recent.get();
             }
-            Optional<Fault> refusal = failedLogins.refusal(ip, name);
-            if (refusal.isPresent()) {
-                throw new FaultException(refusal.get());
-            }
+            FaultException.throwIfPresent(failedLogins.refusal(ip, name));
             return compare(ip, name, password);
         } finally {
             turn.unlock();

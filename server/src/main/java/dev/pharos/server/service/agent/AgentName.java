@@ -32,13 +32,12 @@ public record AgentName(Namespace namespace, String name) {
 
     public AgentName {
         if (name.isBlank()) {
-            throw new FaultException(new Fault.Invalid("agentName", "", "a value"));
+            throw FaultException.invalid("agentName", "", "a value");
         }
         // Nacos takes such a name for encoded, and so for that of another agent.
         if (name.startsWith(PREFIX)) {
-            throw new FaultException(
-                    new Fault.Invalid(
-                            "agentName", name, "a name that does not begin with " + PREFIX));
+            throw FaultException.invalid(
+                    "agentName", name, "a name that does not begin with " + PREFIX);
         }
     }
 
@@ -64,10 +63,7 @@ public record AgentName(Namespace namespace, String name) {
     }
 
     void requireFit(String version) {
-        Optional<Fault> fault = fault(version);
-        if (fault.isPresent()) {
-            throw new FaultException(fault.get());
-        }
+        FaultException.throwIfPresent(fault(version));
     }
 
     private Optional<Fault> fault(String version) {

@@ -20,22 +20,11 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>Thread: any; never blocks.
  */
-public final class CapacityService {
-    private final NodeRuntime runtime;
-    private final ConfigValidator validator;
-    private final ConfigWriter writer;
-    private final ConfigStateMachine stateMachine;
-
-    public CapacityService(
-            NodeRuntime runtime,
-            ConfigValidator validator,
-            ConfigWriter writer,
-            ConfigStateMachine stateMachine) {
-        this.runtime = runtime;
-        this.validator = validator;
-        this.writer = writer;
-        this.stateMachine = stateMachine;
-    }
+public record CapacityService(
+        NodeRuntime runtime,
+        ConfigValidator validator,
+        ConfigWriter writer,
+        ConfigStateMachine stateMachine) {
 
     /** Fails: {@code FaultException}, thrown until this node has caught up. */
     public Capacity capacity(Capacity.Scope scope) {

@@ -60,8 +60,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
                             : rules.validator().key(key);
             refuse(invalid.map(fault -> naming(key, fault)));
             if (!seen.add(key)) {
-                throw new FaultException(
-                        new Fault.Invalid("changes", key + " twice", "each configuration once"));
+                throw FaultException.invalid("changes", key + " twice", "each configuration once");
             }
             Optional<Version> now = current(caller, key);
             requireMd5(key, now, edit.expected().map(ConfigCommand.Expected::md5));
@@ -77,13 +76,11 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
         }
         long bytes = changes.values().stream().mapToLong(ConfigChange::bytes).sum();
         if (changes.size() > CHANGES_MAX) {
-            throw new FaultException(
-                    new Fault.TooLarge("changed configurations", changes.size(), CHANGES_MAX));
+            throw FaultException.tooLarge("changed configurations", changes.size(), CHANGES_MAX);
         }
         if (bytes > BYTES_MAX) {
-            throw new FaultException(
-                    new Fault.TooLarge(
-                            "changed configurations in bytes, before and after", bytes, BYTES_MAX));
+            throw FaultException.tooLarge(
+                    "changed configurations in bytes, before and after", bytes, BYTES_MAX);
         }
         return List.copyOf(changes.values());
     }
@@ -129,9 +126,8 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
         Optional<Version> base = proposed.or(() -> now);
         return switch (edit) {
             case ConfigEdit.Patch patch when patch.text().isEmpty() && base.isEmpty() ->
-                    throw new FaultException(
-                            new Fault.Invalid(
-                                    "content of " + patch.key(), "", "something to publish"));
+                    throw FaultException.invalid(
+                            "content of " + patch.key(), "", "something to publish");
             case ConfigEdit.Patch patch -> Optional.of(rules.apply(patch, base).over(base));
             case ProposedEdit.Copy copy -> Optional.of(source(caller, copy));
             case ConfigEdit.Remove _ -> Optional.empty();
@@ -144,10 +140,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
         ConfigKey from = new ConfigKey(copy.from(), key.group(), key.dataId());
         Optional<Version> found = current(caller, from);
         Version version =
-                found.orElseThrow(
-                        () ->
-                                new FaultException(
-                                        new Fault.NotFound("configuration", from.toString())));
+                found.orElseThrow(() -> FaultException.notFound("configuration", from.toString()));
         requireMd5(from, found, copy.md5());
         ConfigEdit replacement =
                 new ConfigEdit.Replace(
@@ -198,9 +191,8 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
             ConfigKey key, ConfigContent before, ConfigContent after) {
         if (before.md5().equals(after.md5())
                 && !before.encryptedKey().equals(after.encryptedKey())) {
-            throw new FaultException(
-                    new Fault.Invalid(
-                            "encryptedDataKey of " + key, "another one", "a new content with it"));
+            throw FaultException.invalid(
+                    "encryptedDataKey of " + key, "another one", "a new content with it");
         }
     }
 

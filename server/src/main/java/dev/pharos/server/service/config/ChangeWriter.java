@@ -120,9 +120,8 @@ public record ChangeWriter(ConfigEditor editor) {
             }
         }
         if (edits.stream().noneMatch(ConfigEdit.Replace.class::isInstance)) {
-            throw new FaultException(
-                    new Fault.Invalid(
-                            "gray release", "no content changes", "a new or changed content"));
+            throw FaultException.invalid(
+                    "gray release", "no content changes", "a new or changed content");
         }
         return edits;
     }
@@ -174,10 +173,7 @@ public record ChangeWriter(ConfigEditor editor) {
                             "it has a gray release with another content; promote or stop that"
                                     + " first"));
         }
-        Optional<Fault> fault = editor.rules().checkGray(change.key(), rule);
-        if (fault.isPresent()) {
-            throw new FaultException(fault.get());
-        }
+        FaultException.throwIfPresent(editor.rules().checkGray(change.key(), rule));
     }
 
     private Optional<GrayRelease> byAddress(ConfigChange change) {

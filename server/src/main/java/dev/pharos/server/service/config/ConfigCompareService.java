@@ -3,7 +3,6 @@ package dev.pharos.server.service.config;
 import dev.pharos.core.access.Action;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Resource;
@@ -45,9 +44,8 @@ public final class ConfigCompareService {
         namespaces.require(caller, source);
         namespaces.require(caller, target);
         if (source.equals(target)) {
-            throw new FaultException(
-                    new Fault.Invalid(
-                            "targetNamespaceId", target.id(), "a namespace other than the source"));
+            throw FaultException.invalid(
+                    "targetNamespaceId", target.id(), "a namespace other than the source");
         }
         // A node that may lack changes must not call a configuration missing.
         var _ = stateMachine.findConclusively(Optional::empty);

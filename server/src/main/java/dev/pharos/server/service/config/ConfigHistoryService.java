@@ -4,7 +4,6 @@ import dev.pharos.core.config.ConfigCommand.PurgeHistory;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
@@ -86,8 +85,7 @@ public record ConfigHistoryService(
     }
 
     private static FaultException foreign(String subject, ConfigKey requested) {
-        return new FaultException(
-                new Fault.Denied("read", subject + ": it is not of " + requested));
+        return FaultException.denied("read", subject + ": it is not of " + requested);
     }
 
     /**

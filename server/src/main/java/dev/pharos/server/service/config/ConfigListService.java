@@ -20,10 +20,8 @@ import java.util.stream.Stream;
  *
  * <p>Fails: as {@link ConfigService}. Thread: any; reads all configurations of a namespace.
  */
-public final class ConfigListService {
-    private final ConfigService configs;
-    private final ConfigStateMachine stateMachine;
-    private final AccessControl access;
+public record ConfigListService(
+        ConfigService configs, ConfigStateMachine stateMachine, AccessControl access) {
 
     /** Parts of the texts of a configuration, with {@code *} for any characters; empty fits all. */
     public record Filter(
@@ -35,13 +33,6 @@ public final class ConfigListService {
             String type,
             String text,
             boolean grayOnly) {}
-
-    public ConfigListService(
-            ConfigService configs, ConfigStateMachine stateMachine, AccessControl access) {
-        this.configs = configs;
-        this.stateMachine = stateMachine;
-        this.access = access;
-    }
 
     /** Returns the formal versions that fit, ordered by id. */
     public List<Configuration> find(Caller caller, Filter filter) {

@@ -103,8 +103,7 @@ public final class ConfigService {
         List<Configuration> found = ids.stream().flatMap(id -> byId(id).stream()).toList();
         for (Configuration config : found) {
             if (!writer.access().permits(caller, Action.WRITE, Resource.of(config.key()))) {
-                throw new FaultException(
-                        new Fault.Denied("change", "configuration " + config.id()));
+                throw FaultException.denied("change", "configuration " + config.id());
             }
             writer.guard().admit(caller, config.key());
         }
@@ -164,17 +163,14 @@ public final class ConfigService {
             Caller caller, ConfigKey key, ConfigReader reader) {
         writer.access().requireRead(caller, key);
         reads.record(key.namespace(), caller);
-        Optional<Fault> fault =
+        FaultException.throwIfPresent(
                 validator
                         .key(key)
                         .or(
                                 () ->
                                         reader.tag()
                                                 .filter(_ -> reader.requiresTag())
-                                                .flatMap(validator::tag));
-        if (fault.isPresent()) {
-            throw new FaultException(fault.get());
-        }
+                                                .flatMap(validator::tag)));
         return stateMachine.findConclusively(
                 () -> stateMachine.find(key).flatMap(view -> view.value().select(reader)));
     }

@@ -16,12 +16,7 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>Fails: as {@link ConfigService}. Thread: any; never blocks, except for {@link #version}.
  */
-public final class ConfigVersionService {
-    private final ConfigService configs;
-
-    public ConfigVersionService(ConfigService configs) {
-        this.configs = configs;
-    }
+public record ConfigVersionService(ConfigService configs) {
 
     /** Returns the versions of a configuration, newest first. */
     public List<ConfigVersions.Version> versions(Caller caller, ConfigKey key) {

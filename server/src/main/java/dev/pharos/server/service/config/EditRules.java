@@ -100,10 +100,7 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
                         .map(given -> inClear(key, given))
                         .or(() -> content.map(ConfigContent::text))
                         .orElseThrow(
-                                () ->
-                                        new FaultException(
-                                                new Fault.NotFound(
-                                                        "configuration", key.toString())));
+                                () -> FaultException.notFound("configuration", key.toString()));
         String type =
                 patch.type()
                         .or(() -> content.map(ConfigContent::type))

@@ -26,27 +26,15 @@ import java.util.stream.Stream;
  * <p>Fails: every stage with {@code FaultException}; methods that only read throw it until this
  * node has caught up. Thread: any; never blocks.
  */
-public final class NamespaceService {
+public record NamespaceService(
+        NodeRuntime runtime,
+        ConfigWriter writer,
+        ConfigStateMachine stateMachine,
+        NamingStateMachine naming) {
     private static final NamespaceDefinition PUBLIC =
             new NamespaceDefinition(Namespace.PUBLIC, "public", "Default Namespace", 0, 0);
     private static final int NAME_MAX = 256;
     private static final int DESC_MAX = 256;
-
-    private final NodeRuntime runtime;
-    private final ConfigWriter writer;
-    private final ConfigStateMachine stateMachine;
-    private final NamingStateMachine naming;
-
-    public NamespaceService(
-            NodeRuntime runtime,
-            ConfigWriter writer,
-            ConfigStateMachine stateMachine,
-            NamingStateMachine naming) {
-        this.runtime = runtime;
-        this.writer = writer;
-        this.stateMachine = stateMachine;
-        this.naming = naming;
-    }
 
     /** Returns the created namespaces, ordered by id; without the public one. */
     public List<NamespaceDefinition> namespaces() {

@@ -3,7 +3,6 @@ package dev.pharos.server.service.config;
 import dev.pharos.core.access.Action;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Resource;
@@ -72,10 +71,10 @@ public final class TextSearchService {
 
     private static String checked(String text) {
         if (text.length() > TEXT_MAX) {
-            throw new FaultException(new Fault.TooLarge("text", text.length(), TEXT_MAX));
+            throw FaultException.tooLarge("text", text.length(), TEXT_MAX);
         }
         if (text.isEmpty() || text.contains("\n") || text.contains("\r")) {
-            throw new FaultException(new Fault.Invalid("text", text, "one line of text"));
+            throw FaultException.invalid("text", text, "one line of text");
         }
         return text;
     }

@@ -120,12 +120,11 @@ public record EncryptingLog(
         }
         if (ContentKey.idOf(content.text()).isPresent()) {
             // The node would decrypt it, for a user who may have no right to the original.
-            throw new FaultException(
-                    new Fault.Invalid(
-                            "content of " + key,
-                            "a text that a node has encrypted",
-                            "its clear text; the encrypted form is only accepted under its original"
-                                    + " namespace, group and data ID, by a node that has its key"));
+            throw FaultException.invalid(
+                    "content of " + key,
+                    "a text that a node has encrypted",
+                    "its clear text; the encrypted form is only accepted under its original"
+                            + " namespace, group and data ID, by a node that has its key");
         }
         return KeyFile.isSecretInClear(key, content)
                 ? keys.encrypt(keyFor(key), key, content)

@@ -8,7 +8,6 @@ import dev.pharos.core.encryption.EncryptionCommand;
 import dev.pharos.core.encryption.EncryptionView;
 import dev.pharos.core.encryption.EncryptionView.NodeKeys;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.spi.Caller;
@@ -153,6 +152,6 @@ public record EncryptionService(
     }
 
     private static FaultException refusal(String reason) {
-        return new FaultException(new Fault.FailedPrecondition(WHAT, "is unchanged", reason));
+        return FaultException.failedPrecondition(WHAT, "is unchanged", reason);
     }
 }

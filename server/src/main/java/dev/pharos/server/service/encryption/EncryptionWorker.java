@@ -9,7 +9,6 @@ import dev.pharos.core.encryption.EncryptionView;
 import dev.pharos.core.encryption.EncryptionView.NodeKeys;
 import dev.pharos.core.encryption.EncryptionView.Phase;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.store.ContentStore;
@@ -141,10 +140,9 @@ public final class EncryptionWorker implements AutoCloseable {
             }
             LOG.info("converted contents={}", replaced);
         }
-        throw new FaultException(
-                new Fault.Unavailable(
-                        "contents keep arriving in the former form",
-                        "stop any Nacos or SQL job that writes cipher- configurations"));
+        throw FaultException.unavailable(
+                "contents keep arriving in the former form",
+                "stop any Nacos or SQL job that writes cipher- configurations");
     }
 
     private void append(EncryptionCommand command) {

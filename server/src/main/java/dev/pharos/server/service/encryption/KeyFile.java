@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.store.Decryption;
 import java.io.IOException;
@@ -156,10 +155,9 @@ public final class KeyFile implements Decryption {
         }
         Optional<ContentKey> key = find(id);
         if (key.isEmpty()) {
-            throw new FaultException(
-                    new Fault.Unavailable(
-                            name + " needs the key " + id + ", which this node lacks",
-                            "add it to the file that pharos.encryption.key-file names"));
+            throw FaultException.unavailable(
+                    name + " needs the key " + id + ", which this node lacks",
+                    "add it to the file that pharos.encryption.key-file names");
         }
         return clear.withText(key.get().encrypt(name, clear.text()));
     }

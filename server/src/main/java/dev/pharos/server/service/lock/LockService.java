@@ -62,7 +62,7 @@ public final class LockService implements AutoCloseable {
     public record Claim(LockClient client, LockName name, String owner) {
         public Claim {
             if (name.key().isEmpty()) {
-                throw new FaultException(new Fault.Invalid("key", "", "the name of the lock"));
+                throw FaultException.invalid("key", "", "the name of the lock");
             }
             requireShort("key", name.key());
             requireShort("owner", owner);
@@ -70,7 +70,7 @@ public final class LockService implements AutoCloseable {
 
         private static void requireShort(String field, String text) {
             if (text.length() > TEXT_MAX) {
-                throw new FaultException(new Fault.TooLarge(field, text.length(), TEXT_MAX));
+                throw FaultException.tooLarge(field, text.length(), TEXT_MAX);
             }
         }
     }
@@ -167,8 +167,7 @@ public final class LockService implements AutoCloseable {
     /** Source: Nacos 3.3, which cuts a longer lease to the maximum too. */
     private long leaseMillis(long asked) {
         if (asked == 0) {
-            throw new FaultException(
-                    new Fault.Invalid("expiredTime", "0", "milliseconds, or -1 for the default"));
+            throw FaultException.invalid("expiredTime", "0", "milliseconds, or -1 for the default");
         }
         return Math.min(asked < 0 ? leases.standard().toMillis() : asked, leases.max().toMillis());
     }

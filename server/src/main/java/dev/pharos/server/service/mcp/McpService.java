@@ -182,7 +182,7 @@ public final class McpService {
         McpServer server = require(caller, reference);
         McpSpecification sent = publication.specification();
         if (!sent.name().equals(server.name())) {
-            throw new FaultException(new Fault.Invalid("name", sent.name(), server.name()));
+            throw FaultException.invalid("name", sent.name(), server.name());
         }
         VersionKey key = new VersionKey(reference.namespace(), server.id(), sent.number());
         boolean isListed = server.version(sent.number()).isPresent();

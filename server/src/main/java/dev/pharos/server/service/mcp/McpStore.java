@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *
  * <p>Fails: as {@link VersionStore}. Thread: any; never blocks.
  */
-final class McpStore {
+record McpStore(VersionStore store, McpFormat format) {
     private static final String LISTS = "mcp-server-versions";
     private static final String DESCRIPTIONS = "mcp-server";
     private static final String TOOLS = "mcp-tools";
@@ -27,9 +27,6 @@ final class McpStore {
 
     /** Tags by which Nacos 3 finds servers. Source: McpConfigUtils of 3.0.3. */
     private static final String MCP_TAG = "nacos.internal.config=mcp";
-
-    private final VersionStore store;
-    private final McpFormat format;
 
     /** Names one version of a server. */
     record VersionKey(Namespace namespace, String id, String number) {
@@ -56,11 +53,6 @@ final class McpStore {
         ConfigKey resources(String dataId) {
             return new ConfigKey(namespace, RESOURCES, dataId);
         }
-    }
-
-    McpStore(VersionStore store, McpFormat format) {
-        this.store = store;
-        this.format = format;
     }
 
     private static ConfigKey list(Namespace namespace, String id) {

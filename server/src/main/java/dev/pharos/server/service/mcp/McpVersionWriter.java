@@ -37,14 +37,10 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>Fails: every stage with {@code FaultException}. Thread: any; never blocks.
  */
-final class McpVersionWriter {
+record McpVersionWriter(
+        VersionStore versions, AccessControl access, McpStore store, VersionEndpoints endpoints) {
     /** Time after which a description that is in no list was left by an interrupted request. */
     private static final Duration INTERRUPTED = Duration.ofSeconds(10);
-
-    private final VersionStore versions;
-    private final AccessControl access;
-    private final McpStore store;
-    private final VersionEndpoints endpoints;
 
     /**
      * A publication in progress.
@@ -62,17 +58,6 @@ final class McpVersionWriter {
             Optional<Instance.Address> address,
             boolean isListed,
             boolean isLatest) {}
-
-    McpVersionWriter(
-            VersionStore versions,
-            AccessControl access,
-            McpStore store,
-            VersionEndpoints endpoints) {
-        this.versions = versions;
-        this.access = access;
-        this.store = store;
-        this.endpoints = endpoints;
-    }
 
     /** Fails: {@code FailedPrecondition} if another request publishes the same version now. */
     CompletionStage<Void> publish(Change change) {

@@ -19,12 +19,9 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>Fails: never. Thread: any; never blocks.
  */
-public final class InstanceCheckService {
+public record InstanceCheckService(
+        NamingStateMachine stateMachine, Prober prober, AllowedNetworks allowed) {
     private static final Duration DEADLINE = Duration.ofMillis(500);
-
-    private final NamingStateMachine stateMachine;
-    private final Prober prober;
-    private final AllowedNetworks allowed;
 
     /** Source of the health of an instance, or the result of a check. */
     public enum Status {
@@ -41,13 +38,6 @@ public final class InstanceCheckService {
 
     /** {@code unhealthySinceMillis} is absent if this node has not seen the instance fail. */
     public record Check(Status status, Optional<Long> unhealthySinceMillis) {}
-
-    public InstanceCheckService(
-            NamingStateMachine stateMachine, Prober prober, AllowedNetworks allowed) {
-        this.stateMachine = stateMachine;
-        this.prober = prober;
-        this.allowed = allowed;
-    }
 
     public CompletionStage<Check> check(
             ServiceName service, InstanceCluster cluster, Instance instance) {

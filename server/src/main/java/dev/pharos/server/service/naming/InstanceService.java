@@ -465,10 +465,7 @@ public final class InstanceService {
                 validator
                         .clusterList(clusters)
                         .filter(one -> caller.isSdk() || !(one instanceof Fault.Invalid));
-        Optional<Fault> fault = validator.service(service).or(() -> ofClusters);
-        if (fault.isPresent()) {
-            throw new FaultException(fault.get());
-        }
+        FaultException.throwIfPresent(validator.service(service).or(() -> ofClusters));
         var _ = view(service);
         return list(service);
     }

@@ -33,12 +33,7 @@ import java.util.TreeMap;
  *
  * <p>Unit: bytes. Thread: any; never blocks.
  */
-final class ReplacedMemory {
-    private final NamingStateMachine stateMachine;
-
-    ReplacedMemory(NamingStateMachine stateMachine) {
-        this.stateMachine = stateMachine;
-    }
+record ReplacedMemory(NamingStateMachine stateMachine) {
 
     /**
      * For registrations over HTTP, which replace the instance at the same address, whichever client

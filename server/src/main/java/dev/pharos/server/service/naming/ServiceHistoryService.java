@@ -31,12 +31,12 @@ import java.util.stream.Stream;
  *
  * <p>Fails: {@code Denied}, thrown; never because of a node. Thread: any; never blocks.
  */
-public final class ServiceHistoryService {
-    private final AccessControl access;
-    private final ClusterView view;
-    private final NodeAddresses nodeAddresses;
-    private final InstanceRecords here;
-    private final Function<NodeId, InstanceRecords> peers;
+public record ServiceHistoryService(
+        AccessControl access,
+        ClusterView view,
+        NodeAddresses nodeAddresses,
+        InstanceRecords here,
+        Function<NodeId, InstanceRecords> peers) {
 
     /** Event with the address of the node that knows most about its reason. */
     public record Entry(InstanceEvent event, String node) {}
@@ -65,19 +65,6 @@ public final class ServiceHistoryService {
         List<T> known() {
             return items.orElse(List.of());
         }
-    }
-
-    public ServiceHistoryService(
-            AccessControl access,
-            ClusterView view,
-            NodeAddresses nodeAddresses,
-            InstanceRecords here,
-            Function<NodeId, InstanceRecords> peers) {
-        this.access = access;
-        this.view = view;
-        this.nodeAddresses = nodeAddresses;
-        this.here = here;
-        this.peers = peers;
     }
 
     public CompletionStage<History> history(Caller caller, ServiceName service) {

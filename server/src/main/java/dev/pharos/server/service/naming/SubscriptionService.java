@@ -1,6 +1,5 @@
 package dev.pharos.server.service.naming;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.NamingValidator;
@@ -17,17 +16,8 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>Thread: any; never blocks.
  */
-public final class SubscriptionService {
-    private final NamingValidator validator;
-    private final InstanceService instances;
-    private final PushDispatcher dispatcher;
-
-    public SubscriptionService(
-            NamingValidator validator, InstanceService instances, PushDispatcher dispatcher) {
-        this.validator = validator;
-        this.instances = instances;
-        this.dispatcher = dispatcher;
-    }
+public record SubscriptionService(
+        NamingValidator validator, InstanceService instances, PushDispatcher dispatcher) {
 
     /**
      * Notifies {@code channel} of changes of a service from now on, and returns its current
@@ -42,11 +32,8 @@ public final class SubscriptionService {
     public ServiceList subscribe(
             Caller caller, ServiceName service, String clusters, PushChannel channel) {
         instances.requireRead(caller, service);
-        Optional<Fault> fault =
-                validator.service(service).or(() -> validator.clusterList(clusters));
-        if (fault.isPresent()) {
-            throw new FaultException(fault.get());
-        }
+        FaultException.throwIfPresent(
+                validator.service(service).or(() -> validator.clusterList(clusters)));
         var _ = instances.view(service);
         dispatcher.subscribe(service, clusters, channel, () -> instances.localView(service));
         return instances.list(service);

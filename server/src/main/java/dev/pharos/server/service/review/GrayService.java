@@ -33,9 +33,8 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
     /** Returns the rule for some addresses and a share of all others. */
     public static AddressRule rule(List<String> addresses, Optional<Integer> percent) {
         if (addresses.isEmpty() && percent.isEmpty()) {
-            throw new FaultException(
-                    new Fault.Invalid(
-                            "addresses or percent", "", "the clients that get the gray release"));
+            throw FaultException.invalid(
+                    "addresses or percent", "", "the clients that get the gray release");
         }
         return new AddressRule(
                 String.join(",", addresses) + percent.map(share -> "," + share + "%").orElse(""));
@@ -133,13 +132,12 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
         guard.log().access().requireWrite(known, key);
         if (!guard.log().access().isAdmin(known)
                 && !guard.needsNoApproval(known, key.namespace())) {
-            throw new FaultException(
-                    new Fault.Denied(
-                            "stop",
-                            "the gray release of "
-                                    + key
-                                    + ": the namespace is protected. Stop it at its change"
-                                    + " request, or ask an administrator"));
+            throw FaultException.denied(
+                    "stop",
+                    "the gray release of "
+                            + key
+                            + ": the namespace is protected. Stop it at its change"
+                            + " request, or ask an administrator");
         }
         writer.stopGray(known, key, name);
     }
@@ -147,19 +145,14 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
     private ConfigView view(Caller caller, ConfigKey key) {
         return configs.find(caller, key)
                 .map(EncodedValue::value)
-                .orElseThrow(
-                        () ->
-                                new FaultException(
-                                        new Fault.NotFound("configuration", key.toString())));
+                .orElseThrow(() -> FaultException.notFound("configuration", key.toString()));
     }
 
     private static GrayRelease gray(ConfigView view, String name) {
         return view.gray(name)
                 .orElseThrow(
                         () ->
-                                new FaultException(
-                                        new Fault.NotFound(
-                                                "gray version " + name + " of",
-                                                view.key().toString())));
+                                FaultException.notFound(
+                                        "gray version " + name + " of", view.key().toString()));
     }
 }

@@ -56,13 +56,12 @@ public record NamespaceGuard(
         }
         Caller known = identify(caller);
         if (!isExempt(known, service.namespace())) {
-            throw new FaultException(
-                    new Fault.Denied(
-                            "change",
-                            "the endpoints "
-                                    + service
-                                    + ": the namespace is protected. Log in as a user of an exempt"
-                                    + " role"));
+            throw FaultException.denied(
+                    "change",
+                    "the endpoints "
+                            + service
+                            + ": the namespace is protected. Log in as a user of an exempt"
+                            + " role");
         }
         log.access().requireWrite(known, service);
     }
@@ -74,16 +73,15 @@ public record NamespaceGuard(
         }
         Caller known = identify(caller);
         if (!isExempt(known, key.namespace())) {
-            throw new FaultException(
-                    new Fault.Denied(
-                            "change",
-                            key
-                                    + " directly: the namespace is protected. Make a change"
-                                    + " request: in the console, with pharos config put"
-                                    + " --request NOTE, or at /v3/admin/ops/request"
-                                    + (known.user().isEmpty()
-                                            ? ". Users of exempt roles have to log in"
-                                            : "")));
+            throw FaultException.denied(
+                    "change",
+                    key
+                            + " directly: the namespace is protected. Make a change"
+                            + " request: in the console, with pharos config put"
+                            + " --request NOTE, or at /v3/admin/ops/request"
+                            + (known.user().isEmpty()
+                                    ? ". Users of exempt roles have to log in"
+                                    : ""));
         }
         log.access().requireWrite(known, key);
         return known;

@@ -1,6 +1,5 @@
 package dev.pharos.server.service.review;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.review.Protection;
@@ -131,8 +130,7 @@ public record ProtectionService(
     public void unprotect(Caller given, Namespace namespace) {
         Caller caller = administrator(given, namespace);
         if (!guard.isProtected(namespace)) {
-            throw new FaultException(
-                    new Fault.NotFound("protection of the namespace", namespace.id()));
+            throw FaultException.notFound("protection of the namespace", namespace.id());
         }
         end(
                 caller,
@@ -151,20 +149,16 @@ public record ProtectionService(
 
     private static void check(Protection protection) {
         if (!Protection.COLORS.contains(protection.color())) {
-            throw new FaultException(
-                    new Fault.Invalid(
-                            "color",
-                            protection.color(),
-                            "one of " + String.join(", ", Protection.COLORS)));
+            throw FaultException.invalid(
+                    "color", protection.color(), "one of " + String.join(", ", Protection.COLORS));
         }
         List<String> roles = protection.exemptRoles();
         if (roles.size() > ROLES_MAX) {
-            throw new FaultException(new Fault.TooLarge("exemptRoles", roles.size(), ROLES_MAX));
+            throw FaultException.tooLarge("exemptRoles", roles.size(), ROLES_MAX);
         }
         for (String role : roles) {
             if (role.length() > ROLE_MAX) {
-                throw new FaultException(
-                        new Fault.TooLarge("name of a role", role.length(), ROLE_MAX));
+                throw FaultException.tooLarge("name of a role", role.length(), ROLE_MAX);
             }
         }
     }

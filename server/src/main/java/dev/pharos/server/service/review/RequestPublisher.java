@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Fails: throws {@code FaultException}. Thread: any; blocks.
  */
-public final class RequestPublisher {
+public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWriter writer) {
 
     private static final Logger LOG = LoggerFactory.getLogger(RequestPublisher.class);
 
@@ -46,16 +46,6 @@ public final class RequestPublisher {
     private static final Duration TURN_MAX = Duration.ofSeconds(10);
 
     private static final Duration TURN_PAUSE = Duration.ofMillis(20);
-
-    private final ReviewLog log;
-    private final ChangePlanner planner;
-    private final ChangeWriter writer;
-
-    public RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWriter writer) {
-        this.log = log;
-        this.planner = planner;
-        this.writer = writer;
-    }
 
     /**
      * Publishes a request, and returns its id.

@@ -79,7 +79,7 @@ public record RequestService(
     public ChangeRequest get(Caller caller, long id) {
         ChangeRequest request = log.find(id);
         if (!permits(guard.identify(caller), Action.READ, request)) {
-            throw new FaultException(new Fault.Denied("read", "change request " + id));
+            throw FaultException.denied("read", "change request " + id);
         }
         return request;
     }
@@ -218,10 +218,9 @@ public record RequestService(
         Opened opened = open(caller, id, Action.WRITE);
         Caller known = opened.caller();
         if (!opened.request().author().equals(known.user()) && !log.access().isAdmin(known)) {
-            throw new FaultException(
-                    new Fault.Denied(
-                            "withdraw",
-                            "change request " + id + ": only its author or an administrator can"));
+            throw FaultException.denied(
+                    "withdraw",
+                    "change request " + id + ": only its author or an administrator can");
         }
         return close(
                 opened,
@@ -401,18 +400,17 @@ public record RequestService(
 
     private static Proposal proposal(String note, List<ConfigChange> changes) {
         if (changes.isEmpty()) {
-            throw new FaultException(
-                    new Fault.Invalid(
-                            "changes",
-                            "nothing would change",
-                            "a configuration that is new, changed or removed"));
+            throw FaultException.invalid(
+                    "changes",
+                    "nothing would change",
+                    "a configuration that is new, changed or removed");
         }
         return new Proposal(note, changes);
     }
 
     private static void requireShort(String field, String text) {
         if (text.length() > TEXT_MAX) {
-            throw new FaultException(new Fault.TooLarge(field, text.length(), TEXT_MAX));
+            throw FaultException.tooLarge(field, text.length(), TEXT_MAX);
         }
     }
 }

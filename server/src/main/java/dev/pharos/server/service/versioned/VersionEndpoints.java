@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>Fails: every stage with {@code FaultException}. Thread: any; never blocks.
  */
-public final class VersionEndpoints {
+public record VersionEndpoints(InstanceService instances, ServiceCatalogService catalog) {
     public static final String MCP_GROUP = "mcp-endpoints";
     public static final String AGENT_GROUP = "agent-endpoints";
 
@@ -34,16 +34,8 @@ public final class VersionEndpoints {
                     true,
                     new TreeMap<>());
 
-    private final InstanceService instances;
-    private final ServiceCatalogService catalog;
-
     /** Connection of a client that offers a version. */
     public record Connection(Caller caller, ClientId id) {}
-
-    public VersionEndpoints(InstanceService instances, ServiceCatalogService catalog) {
-        this.instances = instances;
-        this.catalog = catalog;
-    }
 
     /**
      * Returns whether the instances of a service are the endpoints of an MCP server or an agent.

@@ -2,7 +2,6 @@ package dev.pharos.server.service.webhook;
 
 import static dev.pharos.server.spi.StageFailures.await;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.webhook.HistoryCursor;
@@ -124,7 +123,7 @@ public record WebhookService(
                 .entries()
                 .get(name)
                 .map(WebhookView.Entry::webhook)
-                .orElseThrow(() -> new FaultException(new Fault.NotFound("webhook", name)));
+                .orElseThrow(() -> FaultException.notFound("webhook", name));
     }
 
     private void save(Caller caller, Webhook before, Values values, boolean isNew) {
@@ -135,8 +134,8 @@ public record WebhookService(
             throw invalid("events", "", "some of config, request, service, finding");
         }
         if (webhook.namespaces().size() > NAMESPACES_MAX) {
-            throw new FaultException(
-                    new Fault.TooLarge("namespaces", webhook.namespaces().size(), NAMESPACES_MAX));
+            throw FaultException.tooLarge(
+                    "namespaces", webhook.namespaces().size(), NAMESPACES_MAX);
         }
         for (Namespace one : webhook.namespaces()) {
             Optional<String> expected = one.expected(NAMESPACE_LENGTH_MAX);
@@ -155,7 +154,7 @@ public record WebhookService(
     /** No refusal quotes the URL, which has a token. */
     private void checkUrl(Webhook webhook) {
         if (webhook.url().length() > URL_MAX) {
-            throw new FaultException(new Fault.TooLarge("url", webhook.url().length(), URL_MAX));
+            throw FaultException.tooLarge("url", webhook.url().length(), URL_MAX);
         }
         WebhookUrl url =
                 WebhookUrl.parse(webhook.url())
@@ -174,8 +173,7 @@ public record WebhookService(
 
     private static void checkSecret(Webhook webhook) {
         if (webhook.secret().length() > SECRET_MAX) {
-            throw new FaultException(
-                    new Fault.TooLarge("secret", webhook.secret().length(), SECRET_MAX));
+            throw FaultException.tooLarge("secret", webhook.secret().length(), SECRET_MAX);
         }
         if (!webhook.secret().isEmpty()
                 && (webhook.format() == Format.WECOM || webhook.format() == Format.SLACK)) {
@@ -184,6 +182,6 @@ public record WebhookService(
     }
 
     private static FaultException invalid(String field, String value, String expected) {
-        return new FaultException(new Fault.Invalid(field, value, expected));
+        return FaultException.invalid(field, value, expected);
     }
 }

@@ -1,6 +1,5 @@
 package dev.pharos.server.spi.cluster;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.NodeAddress;
 import java.util.Comparator;
@@ -94,7 +93,7 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
     }
 
     private static FaultException wrong(String text, String where, String expected) {
-        return new FaultException(new Fault.Invalid(where, text, expected));
+        return FaultException.invalid(where, text, expected);
     }
 
     /** Returns whether this is a loopback address, which leads every machine to itself. */

@@ -1,6 +1,5 @@
 package dev.pharos.server.spi.cluster;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.NodeAddress;
 import java.util.ArrayList;
@@ -89,7 +88,7 @@ public record SeedNodes(List<SeedNode> seeds) {
     }
 
     private static FaultException wrong(String where, String text, String expected) {
-        return new FaultException(new Fault.Invalid(where, text, expected));
+        return FaultException.invalid(where, text, expected);
     }
 
     /** Returns the entry with this address. */

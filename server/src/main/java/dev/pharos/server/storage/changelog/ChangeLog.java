@@ -25,7 +25,7 @@ import java.util.UUID;
  * newest revision. A writer locks that row until it commits, so revisions rise in the order of the
  * commits and have no gaps.
  */
-public final class ChangeLog {
+public record ChangeLog(CommandCodec codec) {
     /** Commands stay this long, for nodes that were away. */
     private static final int KEPT_HOURS = 2;
 
@@ -52,12 +52,6 @@ public final class ChangeLog {
 
     /** One command. */
     public record Change(UUID operation, ConfigCommand command, CommitStamp stamp) {}
-
-    private final CommandCodec codec;
-
-    public ChangeLog(CommandCodec codec) {
-        this.codec = codec;
-    }
 
     /** Returns the position at the end of the log. */
     public Position end(Session session) throws SQLException {

@@ -91,10 +91,7 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
     }
 
     private <T> T inSession(Work<T> work) {
-        Optional<Fault> refused = refusal.get();
-        if (refused.isPresent()) {
-            throw new FaultException(refused.get());
-        }
+        FaultException.throwIfPresent(refusal.get());
         try (Session session = connector.open()) {
             T result = work.run(session);
             session.commit();

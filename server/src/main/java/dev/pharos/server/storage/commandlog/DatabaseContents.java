@@ -11,7 +11,6 @@ import dev.pharos.core.config.ContentMapping;
 import dev.pharos.core.config.Replacements;
 import dev.pharos.core.config.Replacements.Replacement;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.store.ContentStore;
 import dev.pharos.server.storage.changelog.ChangeLog;
@@ -110,10 +109,9 @@ record DatabaseContents(
     public void eraseReplaced() {
         await(log.barrier());
         if (!copy.save()) {
-            throw new FaultException(
-                    new Fault.Unavailable(
-                            "this node's copy of the configurations is not written yet",
-                            "Pharos tries again by itself"));
+            throw FaultException.unavailable(
+                    "this node's copy of the configurations is not written yet",
+                    "Pharos tries again by itself");
         }
     }
 
@@ -128,13 +126,9 @@ record DatabaseContents(
             session.commit();
             work.in(session);
         } catch (SQLException e) {
-            throw new FaultException(
-                    new Fault.Unavailable(
-                            "the database "
-                                    + connector.place()
-                                    + " refuses: "
-                                    + MysqlErrors.message(e),
-                            "Pharos tries again by itself"));
+            throw FaultException.unavailable(
+                    "the database " + connector.place() + " refuses: " + MysqlErrors.message(e),
+                    "Pharos tries again by itself");
         }
     }
 }

@@ -8,19 +8,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reports changes that a database has lost. Thread: any. */
-final class LostChangesReport {
+record LostChangesReport(NodeRuntime runtime, Findings findings) {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
 
     /** Time in which operators see the finding; nothing else shows that they have. */
     private static final Duration SHOWN = Duration.ofDays(1);
-
-    private final NodeRuntime runtime;
-    private final Findings findings;
-
-    LostChangesReport(NodeRuntime runtime, Findings findings) {
-        this.runtime = runtime;
-        this.findings = findings;
-    }
 
     void report(AppliedChanges.Lost lost) {
         // Findings need no login, so only the log names configurations.

@@ -30,33 +30,20 @@ import org.slf4j.LoggerFactory;
  * Brings configurations back into a database: from the memory of this node, or from a backup. Each
  * method writes all or nothing. Thread: any; blocks.
  */
-public final class TableRecovery implements DatabaseRecovery {
+public record TableRecovery(
+        Connector connector,
+        ChangeLog changes,
+        Supplier<ConfigState.Snapshot> served,
+        ReloadGuard guard,
+        DatabaseStore log)
+        implements DatabaseRecovery {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
     private static final Duration FOLLOWED_WITHIN = Duration.ofSeconds(20);
     private static final Duration POLL = Duration.ofMillis(50);
 
-    private final Connector connector;
-    private final ChangeLog changes;
-    private final Supplier<ConfigState.Snapshot> served;
-    private final ReloadGuard guard;
-    private final DatabaseStore log;
-
     /** Changes in a transaction; returns their number. */
     private interface Rewrite {
         int write(TableRewriter rewriter) throws SQLException;
-    }
-
-    public TableRecovery(
-            Connector connector,
-            ChangeLog changes,
-            Supplier<ConfigState.Snapshot> served,
-            ReloadGuard guard,
-            DatabaseStore log) {
-        this.connector = connector;
-        this.changes = changes;
-        this.served = served;
-        this.guard = guard;
-        this.log = log;
     }
 
     @Override
@@ -89,15 +76,14 @@ public final class TableRecovery implements DatabaseRecovery {
 
     private synchronized int decide(Rewrite rewrite) {
         if (!guard.isHolding()) {
-            throw new FaultException(
-                    new Fault.FailedPrecondition(
-                            "database",
-                            "recovery",
-                            log.refusal()
-                                    .map(Fault::message)
-                                    .orElse(
-                                            "this node follows the database, so there is nothing to"
-                                                    + " decide")));
+            throw FaultException.failedPrecondition(
+                    "database",
+                    "recovery",
+                    log.refusal()
+                            .map(Fault::message)
+                            .orElse(
+                                    "this node follows the database, so there is nothing to"
+                                            + " decide"));
         }
         try (Session session = openWritable()) {
             TableColumns columns = TableColumns.read(session);
@@ -113,17 +99,12 @@ public final class TableRecovery implements DatabaseRecovery {
             awaitFollowed();
             return count;
         } catch (SQLException e) {
-            throw new FaultException(
-                    new Fault.Unavailable(
-                            "the database "
-                                    + connector.place()
-                                    + " refuses: "
-                                    + MysqlErrors.message(e),
-                            "this node still serves its copy; mend that, and repeat the command"));
+            throw FaultException.unavailable(
+                    "the database " + connector.place() + " refuses: " + MysqlErrors.message(e),
+                    "this node still serves its copy; mend that, and repeat the command");
         } catch (IOException e) {
-            throw new FaultException(
-                    new Fault.Unavailable(
-                            String.valueOf(e.getMessage()), "then repeat the command"));
+            throw FaultException.unavailable(
+                    String.valueOf(e.getMessage()), "then repeat the command");
         }
     }
 

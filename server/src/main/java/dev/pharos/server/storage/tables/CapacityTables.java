@@ -12,12 +12,7 @@ import java.util.TreeMap;
 /**
  * Capacities: {@code group_capacity} and {@code tenant_capacity}, where 0 stands for the default.
  */
-final class CapacityTables {
-    private final ColumnZone zone;
-
-    CapacityTables(ColumnZone zone) {
-        this.zone = zone;
-    }
+record CapacityTables(ColumnZone zone) {
 
     /** Returns all capacities. */
     SortedMap<Capacity.Scope, Capacity> all(Session session) throws SQLException {

@@ -1,6 +1,5 @@
 package dev.pharos.server.api.json.ai;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.JsonObject;
@@ -87,6 +86,6 @@ public final class AgentJson {
     }
 
     private static FaultException invalid(String field, String value, String expected) {
-        return new FaultException(new Fault.Invalid(field, value, expected));
+        return FaultException.invalid(field, value, expected);
     }
 }

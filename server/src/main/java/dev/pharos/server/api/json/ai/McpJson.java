@@ -1,6 +1,5 @@
 package dev.pharos.server.api.json.ai;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.naming.Instance;
@@ -98,17 +97,15 @@ public final class McpJson {
         if (type.equalsIgnoreCase("DIRECT") || type.equalsIgnoreCase("REF")) {
             return type.equalsIgnoreCase("DIRECT");
         }
-        throw new FaultException(
-                new Fault.Invalid("endpointSpecification.type", type, "DIRECT or REF"));
+        throw FaultException.invalid("endpointSpecification.type", type, "DIRECT or REF");
     }
 
     private static JsonObject data(JsonObject endpoint) {
         return endpoint.object("data")
                 .orElseThrow(
                         () ->
-                                new FaultException(
-                                        new Fault.Invalid(
-                                                "endpointSpecification.data", "", "an object")));
+                                FaultException.invalid(
+                                        "endpointSpecification.data", "", "an object"));
     }
 
     private static Endpoints service(Namespace namespace, JsonObject data) {
@@ -120,8 +117,7 @@ public final class McpJson {
         JsonObject data = data(endpoint);
         String port = required(data, "port", "endpointSpecification.data.port");
         if (data.integer("port", 0) < 1 || data.integer("port", 0) > PORT_MAX) {
-            throw new FaultException(
-                    new Fault.Invalid("endpointSpecification.data.port", port, "1.." + PORT_MAX));
+            throw FaultException.invalid("endpointSpecification.data.port", port, "1.." + PORT_MAX);
         }
         return new Instance.Address(
                 required(data, "address", "endpointSpecification.data.address"),
@@ -132,7 +128,7 @@ public final class McpJson {
     private static String required(JsonObject json, String name, String shown) {
         String value = json.text(name, "").strip();
         if (value.isEmpty()) {
-            throw new FaultException(new Fault.Invalid(shown, "", "a value"));
+            throw FaultException.invalid(shown, "", "a value");
         }
         return value;
     }

@@ -1,6 +1,5 @@
 package dev.pharos.server.api.json.naming;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
@@ -25,7 +24,7 @@ public final class GroupedNames {
             Namespace namespace, @Nullable String group, @Nullable String serviceName) {
         String name = serviceName == null ? "" : serviceName.strip();
         if (name.isEmpty() || name.equals(ServiceName.SEPARATOR)) {
-            throw new FaultException(new Fault.Invalid(FIELD, name, EXPECTED));
+            throw FaultException.invalid(FIELD, name, EXPECTED);
         }
         if (name.contains(ServiceName.SEPARATOR)) {
             return ServiceName.parse(namespace, name);

@@ -1,6 +1,5 @@
 package dev.pharos.server.api.json.naming;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -29,7 +28,7 @@ public final class NameExpression implements Predicate<String> {
         this.expression = expression;
         this.isLiteral = LITERAL.matcher(expression).matches();
         if (expression.length() > LENGTH_MAX) {
-            throw new FaultException(new Fault.TooLarge(field, expression.length(), LENGTH_MAX));
+            throw FaultException.tooLarge(field, expression.length(), LENGTH_MAX);
         }
         try {
             this.pattern = Pattern.compile(isLiteral ? "" : expression);
@@ -46,7 +45,7 @@ public final class NameExpression implements Predicate<String> {
     }
 
     private FaultException refused(String expected) {
-        return new FaultException(new Fault.Invalid(field, expression, expected));
+        return FaultException.invalid(field, expression, expected);
     }
 
     /**

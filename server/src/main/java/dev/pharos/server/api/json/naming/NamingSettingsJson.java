@@ -1,6 +1,5 @@
 package dev.pharos.server.api.json.naming;
 
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.naming.HealthCheckState;
 import dev.pharos.core.naming.NamingSetting;
@@ -56,7 +55,7 @@ public final class NamingSettingsJson {
                                 .map(setting -> new Setting(setting, plain(setting, value)));
             };
         } catch (InvalidJsonException broken) {
-            throw new FaultException(new Fault.Invalid(entry, value, "a JSON object"));
+            throw FaultException.invalid(entry, value, "a JSON object");
         }
     }
 
@@ -74,11 +73,10 @@ public final class NamingSettingsJson {
         NamingSetting setting = PUSH_VERSIONS.get(value.substring(0, Math.max(0, colon)).strip());
         String version = value.substring(colon + 1);
         if (setting == null || setting.parse(version).isEmpty()) {
-            throw new FaultException(
-                    new Fault.Invalid(
-                            "pushVersion",
-                            value,
-                            "java, go, python, c or csharp, a colon, and a version like 1.0.0"));
+            throw FaultException.invalid(
+                    "pushVersion",
+                    value,
+                    "java, go, python, c or csharp, a colon, and a version like 1.0.0");
         }
         return new Setting(setting, version);
     }

@@ -2,7 +2,6 @@ package dev.pharos.server.cluster.raft.history;
 
 import dev.pharos.core.config.ConfigState.HistoryChange;
 import dev.pharos.core.config.HistoryRow;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.raft.storage.Disk;
@@ -258,15 +257,14 @@ public final class HistoryFiles implements ConfigHistoryStore {
                     number,
                     file.get().path(),
                     e.toString());
-            throw new FaultException(
-                    new Fault.Unavailable(
-                            "the body of history row "
-                                    + number
-                                    + " is damaged in "
-                                    + file.get().path()
-                                    + ": "
-                                    + e.getMessage(),
-                            "other rows can be read; a backup may have this one"));
+            throw FaultException.unavailable(
+                    "the body of history row "
+                            + number
+                            + " is damaged in "
+                            + file.get().path()
+                            + ": "
+                            + e.getMessage(),
+                    "other rows can be read; a backup may have this one");
         }
     }
 
