@@ -10,9 +10,10 @@ final class SettingsText {
             """
             # Settings
 
-            A node needs no settings. These are the ones that operators usually change, in
-            `conf/application.properties` or [another source](#sources). A database has
-            [settings of its own](#database), and `JVM_XMX=2g` in the environment sets the heap.
+            A node runs without any settings. The first table shows the settings that operators
+            change most often. Put them in `conf/application.properties` or in
+            [another source](#sources). See also the [database settings](#database). To set the
+            heap size, use an environment variable such as `JVM_XMX=2g`.
 
             """;
 
@@ -35,87 +36,102 @@ final class SettingsText {
     private static final String SOURCES =
             """
 
-            The tables below have all settings, most of them for tuning. They are generated from
-            `dev.pharos.server.settings.SettingKeys`.
+            The remaining tables list all settings. Most of them are needed only for tuning. This
+            page is generated from the declarations in `SettingKeys`.
 
             A setting that is marked *equal* must have the same value on all members of a cluster.
             The members [compare these settings](cluster.md#members-must-agree), and report a
             difference as a finding. The finding is *urgent* if the setting controls access.
 
             ## Sources
-            A node reads settings from these sources; later ones override earlier ones:
+            A node reads its settings from the following sources. A later source overrides an
+            earlier source.
 
-            1. the defaults below,
-            2. `conf/application.properties` in the home folder (the unpacked distribution or the
-               folder of `--home` for `bin/startup.sh`, the repository for `./pharos`), or the
-               file of `--conf`; then `init.d/custom.properties` in the home folder, if it exists,
-               as in the container image of Nacos,
-            3. environment variables, in capitals and with `_` for `.` and `-`, such as
-               `SERVER_PORT`,
-            4. `-Dkey=value` of the JVM (in `JAVA_OPT`, `JAVA_OPT_EXT` or `PHAROS_JAVA_OPTS`),
-            5. the command line: `--set key=value` or `-Dkey=value`; also `--port` and `--data`.
+            1. The node starts with the default values on this page.
+            2. It reads `conf/application.properties` in its home folder, or the file that you give
+               with `--conf`.
+            3. It reads `init.d/custom.properties` in its home folder, if that file exists. The
+               Nacos container image uses the same file.
+            4. It reads environment variables, such as `SERVER_PORT`. Write the key in capital
+               letters, and replace `.` and `-` with `_`.
+            5. It reads JVM options of the form `-Dkey=value`. Put them in `JAVA_OPT`,
+               `JAVA_OPT_EXT` or `PHAROS_JAVA_OPTS`.
+            6. It reads the flags `--set key=value`, `-Dkey=value`, `--port` and `--data`.
 
-            Case, `-` and `_` in a name make no difference. A value may contain `${NAME:default}`
-            with the name of an environment variable or another setting. An empty value is
-            ignored, except where the table gives it a meaning. `on`, `yes` and `1` mean true,
-            `off`, `no` and `0` mean false.
+            For `bin/startup.sh`, the home folder is the unpacked archive, unless you use `--home`.
+            For `./pharos`, the home folder is the repository.
 
-            `pharos settings` prints the settings that a node would start with, with file and line
-            of each, and the entries that it ignores. It accepts the flags of the start.
+            `pharos settings` prints the settings that a node would start with. It shows the file
+            and line of each setting, and it lists the ignored entries. It accepts the same flags
+            as the start command.
 
-            A file may be in UTF-8, UTF-16 or GBK, with or without a byte-order mark, and may
-            contain the `：` and `＝` of a Chinese input method. A backslash starts an escape, so
-            write paths with `/`.
+            ### Write keys and values
+            Pharos ignores case, `-` and `_` when it compares keys. A value may contain
+            `${NAME:default}`, where `NAME` is an environment variable or another setting. An empty
+            value is ignored, unless the description of the setting gives it a meaning. The values
+            `on`, `yes` and `1` mean true. The values `off`, `no` and `0` mean false.
 
-            A node does not start, and prints one line with the reason, if it finds
-            - an invalid value,
-            - an unresolved `${NAME}` in the value of a setting below,
-            - an unknown setting that begins with `pharos.`,
-            - an environment variable that begins with `PHAROS_` and resembles a setting,
-            - an unknown name on the command line that resembles a setting.
+            A settings file may be in UTF-8, UTF-16 or GBK, with or without a byte-order mark. It
+            may contain the full-width characters `：` and `＝` of a Chinese input method. A
+            backslash starts an escape sequence, so write paths with `/`.
 
-            Other unknown names in a file, on the command line or beginning with `PHAROS_`, and
-            settings of Nacos without effect here, are reported once in the log. All other
-            environment variables and JVM properties are ignored. An unknown name that looks like a
-            setting of the database or of logins is also the finding `setting-unknown`.
+            Nacos 3.3 has renamed the keys for the [database](#database) and for
+            [logins](#other-names). The new keys begin with `nacos.plugin.`. If both the old key
+            and the new key are set, the new key wins, regardless of its source.
 
-            Nacos 3.3 has renamed the keys of the [database](#database) and of
-            [logins](#other-names). The new names begin with `nacos.plugin.`. If both names are set,
-            the new one wins, whichever source it is in.
+            ### A setting is refused or ignored
+            A node refuses to start, and prints the reason in one line, in these cases:
+
+            - A value is invalid.
+            - The value of a known setting contains a `${NAME}` that cannot be resolved.
+            - An unknown key begins with `pharos.`.
+            - An environment variable begins with `PHAROS_` and looks like a misspelt setting.
+            - A key on the command line looks like a misspelt setting.
+
+            The node logs a message for other unknown keys in a file or on the command line, and
+            for other unknown `PHAROS_` variables. It also logs the Nacos settings that have no
+            effect in Pharos. It silently ignores all other environment variables and JVM
+            properties. If an unknown key looks like a database or login setting, the node also
+            reports the finding `setting-unknown`.
             """;
 
     private static final String DATABASE =
             """
 
             ## Database
-            Configurations, their history and namespaces are in the data folder, or in MySQL or
-            MariaDB. The settings are those of Nacos; numbers begin with 0.
+            Pharos stores configurations, their history and namespaces in the data folder, or in
+            MySQL or MariaDB. The database settings are the same as in Nacos. The number `N` in a
+            key starts at 0.
 
             | key | description |
             |---|---|
-            | `spring.sql.init.platform`, `spring.datasource.platform` | `mysql` chooses the \
-            database. Without it, `db.num` and `db.url.0` choose it in a cluster, unless \
-            `bin/startup.sh` has the flag `-p embedded`. `derby` chooses the data folder; any \
-            other value stops the start, unless the data folder has configurations. |
-            | `db.num` | Number of addresses, 1 to 9. Of several addresses of one database the \
-            next is used when one fails. |
-            | `db.url.N` | Address, such as \
-            `jdbc:mysql://127.0.0.1:3306/nacos?connectTimeout=1000&socketTimeout=3000`. \
-            Parameters of MySQL's driver are accepted; the log names those without a meaning. |
-            | `db.user`, `db.password` | Account for all addresses; `db.user.N` and \
-            `db.password.N` for one. |
-            | `db.pool.config.NAME` | Property of the connection pool (HikariCP), with which \
-            former versions of configurations are read. Case and dashes do not count; the log \
-            names unknown properties. |
+            | `spring.sql.init.platform`, `spring.datasource.platform` | The value `mysql` selects \
+            the database, and `derby` selects the data folder. With any other value, the node \
+            starts only if its data folder contains configurations. If no platform is set, a \
+            cluster member uses the database when `db.num` and `db.url.0` are set. The flag \
+            `-p embedded` of `bin/startup.sh` prevents that. |
+            | `db.num` | This is the number of database addresses, from 1 to 9. If one address \
+            fails, the node uses the next address. |
+            | `db.url.N` | This is a database address, such as \
+            `jdbc:mysql://127.0.0.1:3306/nacos?connectTimeout=1000&socketTimeout=3000`. You can \
+            use the parameters of MySQL's driver. The log lists the parameters that have no \
+            effect. |
+            | `db.user`, `db.password` | This account is used for all addresses. To use another \
+            account for one address, set `db.user.N` and `db.password.N`. |
+            | `db.pool.config.NAME` | This key sets a property of the HikariCP connection pool. \
+            The node uses the pool only to read old versions of configurations. Case and dashes in \
+            `NAME` are ignored. The log lists unknown properties. |
 
-            Nacos 3.3 calls the platform `nacos.plugin.datasource-dialect.type`, and puts
-            `nacos.plugin.datasource.` before each `db.` key. These names work too.
+            In Nacos 3.3, the key for the platform is `nacos.plugin.datasource-dialect.type`, and
+            each `db.` key has the prefix `nacos.plugin.datasource.`. Pharos accepts these keys
+            too. You can also write `db.url[0]` instead of `db.url.0`.
 
-            `db.url[0]` is the same as `db.url.0`. Without that address, the variables of Nacos'
-            container image [name the database](mysql.md#starting), and choose it:
-            `MYSQL_SERVICE_HOST`, `_PORT` (3306), `_DB_NAME`, `_DB_PARAM`, `_USER` and `_PASSWORD`,
-            or `MYSQL_MASTER_SERVICE_*` and `MYSQL_SLAVE_SERVICE_*` of older images;
-            `MYSQL_DATABASE_NUM` and `DB_POOL_CONNECTION_TIMEOUT`.
+            If `db.url.0` is not set, the variables of the Nacos container image
+            [configure and select the database](mysql.md#set-up-the-database):
+
+            - `MYSQL_SERVICE_HOST`, `_PORT` (3306), `_DB_NAME`, `_DB_PARAM`, `_USER` and `_PASSWORD`
+            - `MYSQL_MASTER_SERVICE_*` and `MYSQL_SLAVE_SERVICE_*`, from older images
+            - `MYSQL_DATABASE_NUM` and `DB_POOL_CONNECTION_TIMEOUT`
             """;
 
     private static final String DATABASE_SAMPLE =
@@ -136,7 +152,7 @@ final class SettingsText {
             """
 
             ## Other names
-            These names of Nacos and of earlier releases are accepted too.
+            Pharos also accepts these keys from Nacos and from earlier Pharos releases.
 
             | name | setting |
             |---|---|
@@ -146,13 +162,17 @@ final class SettingsText {
             """
 
             ## The environment
-            `bin/startup.sh` supports these variables of Nacos' container image: `MODE`,
+            `bin/startup.sh` supports these variables of the Nacos container image: `MODE`,
             `JVM_XMS`, `JVM_XMX`, `JVM_XMN`, `JVM_MS`, `JVM_MMS`, `CUSTOM_NACOS_MEMORY`,
-            `NACOS_DEBUG`, `NACOS_SERVERS` and `MEMBER_LIST` (the nodes of a cluster, in place of
-            `conf/cluster.conf`), `JAVA_OPT`, `JAVA_OPTS`, `JAVA_OPT_EXT`, `JAVA_HOME`. All
-            settings above can be set as variables, also by their other names:
-            `NACOS_APPLICATION_PORT`, `NACOS_SERVER_IP`, `TOMCAT_ACCESSLOG_ENABLED`. Variables
-            with these prefixes have no effect yet, and are reported once in the log:\
+            `NACOS_DEBUG`, `JAVA_OPT`, `JAVA_OPTS`, `JAVA_OPT_EXT` and `JAVA_HOME`. You can list
+            the nodes of a cluster in `NACOS_SERVERS` or `MEMBER_LIST` instead of in
+            `conf/cluster.conf`.
+
+            You can set every setting on this page as an environment variable. The other names of a
+            setting work too, such as `NACOS_APPLICATION_PORT`, `NACOS_SERVER_IP` and
+            `TOMCAT_ACCESSLOG_ENABLED`.
+
+            Other variables with the following prefixes have no effect, and the node logs them:\
             """;
 
     private static final String SAMPLE_HEAD =
