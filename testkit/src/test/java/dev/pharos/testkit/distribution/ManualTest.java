@@ -33,9 +33,17 @@ final class ManualTest {
                     "docs/concepts.md",
                     "docs/security.md",
                     "docs/troubleshooting.md",
-                    "docs/reference.md");
+                    "docs/reference.md",
+                    "docs/mcp.md");
     static final List<String> LONG =
-            List.of("docs/changes.md", "docs/backup.md", "docs/cluster.md", "deploy/README.md");
+            List.of(
+                    "docs/changes.md",
+                    "docs/backup.md",
+                    "docs/cluster.md",
+                    "docs/cannot-connect.md",
+                    "docs/team-access.md",
+                    "docs/production.md",
+                    "deploy/README.md");
     static final List<String> WITH_DATABASE = List.of("docs/mysql.md", "docs/migration.md");
 
     @ParameterizedTest
