@@ -1,6 +1,5 @@
 package dev.pharos.server.files;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.util.Objects.requireNonNull;
 
@@ -13,7 +12,7 @@ import java.nio.file.attribute.FileAttribute;
 public final class AtomicFile {
     private AtomicFile() {}
 
-    /** Writes the content of a file that does not exist yet. */
+    /** Writes the new content into a temporary file, which may be left over from a crash. */
     public interface Writer {
         void writeTo(Path file) throws IOException;
     }
@@ -23,7 +22,7 @@ public final class AtomicFile {
      * process, but not of the machine.
      */
     public static void replace(Path file, Path temporary, Writer writer) throws IOException {
-        Files.deleteIfExists(temporary);
+
         writer.writeTo(temporary);
         Files.move(temporary, file, ATOMIC_MOVE);
     }
@@ -53,9 +52,10 @@ public final class AtomicFile {
             throws IOException {
         replaceDurably(
                 folder.resolve(name),
-                next ->
-                        Files.write(
-                                Files.createFile(next, attributes), (line + "\n").getBytes(UTF_8)));
+                next -> {
+                    Files.deleteIfExists(next); // a leftover may have other permissions
+                    Files.writeString(Files.createFile(next, attributes), line + "\n");
+                });
     }
 
     /** Does the same for a secret: only the user of this process can read the file. */

@@ -156,6 +156,7 @@ public final class FolderPull {
                 file,
                 file.resolveSibling(".pharos.tmp"),
                 next -> {
+                    Files.deleteIfExists(next);
                     Files.writeString(next, text, CREATE_NEW);
                     if (!Platform.IS_WINDOWS && Files.isRegularFile(file, NOFOLLOW_LINKS)) {
                         Files.setPosixFilePermissions(next, Files.getPosixFilePermissions(file));
