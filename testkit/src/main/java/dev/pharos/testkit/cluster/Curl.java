@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -25,7 +24,7 @@ public final class Curl implements AutoCloseable {
     private static final Duration REFUSED_MAX = Duration.ofMinutes(3);
 
     private final String base;
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final TestHttp http = new TestHttp();
 
     /** Creates a client of the node at {@code ip:port}. */
     public Curl(String address) {
@@ -83,13 +82,12 @@ public final class Curl implements AutoCloseable {
             target.append(i == 0 ? '?' : '&').append(parameters[i]).append('=');
             target.append(URLEncoder.encode(parameters[i + 1], UTF_8));
         }
-        HttpRequest request =
+        HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create(target.toString()))
                         .timeout(ANSWER)
-                        .method(method, body)
-                        .build();
+                        .method(method, body);
         try {
-            return http.send(request, HttpResponse.BodyHandlers.ofString(UTF_8));
+            return http.send(request);
         } catch (IOException failure) {
             throw new UncheckedIOException(method + " " + target, failure);
         } catch (InterruptedException interrupted) {

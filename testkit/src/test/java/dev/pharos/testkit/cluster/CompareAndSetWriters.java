@@ -1,6 +1,5 @@
 package dev.pharos.testkit.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.check.LinearizabilityChecker;
@@ -9,11 +8,9 @@ import dev.pharos.testkit.check.Operation.Outcome;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,11 +32,7 @@ public final class CompareAndSetWriters implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Duration PAUSE = Duration.ofMillis(20);
 
-    private final HttpClient http =
-            HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(PATIENCE)
-                    .build();
+    private final TestHttp http = new TestHttp(PATIENCE);
     private final List<NodeProcess> nodes;
     private final List<String> keys;
     private final ConcurrentMap<String, LinearizabilityChecker> checkers =
@@ -168,7 +161,7 @@ public final class CompareAndSetWriters implements AutoCloseable {
 
     private HttpResponse<String> send(HttpRequest.Builder request)
             throws IOException, InterruptedException {
-        return http.send(request.build(), BodyHandlers.ofString(UTF_8));
+        return http.send(request);
     }
 
     @Override

@@ -13,7 +13,6 @@ import dev.pharos.testkit.mysql.NacosDatabase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.FileVisitOption;
@@ -356,12 +355,11 @@ final class EncryptionTest {
                                 + CONFIGS
                                 + "?group=g&dataId=cipher-new&content="
                                 + content);
-        HttpRequest request =
+        HttpRequest.Builder request =
                 HttpRequest.newBuilder(uri)
                         .header("casMd5", md5)
-                        .POST(HttpRequest.BodyPublishers.noBody())
-                        .build();
-        try (HttpClient http = HttpClient.newHttpClient()) {
+                        .POST(HttpRequest.BodyPublishers.noBody());
+        try (TestHttp http = new TestHttp()) {
             return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join().body();
         }
     }

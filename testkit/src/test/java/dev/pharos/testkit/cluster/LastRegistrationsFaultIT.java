@@ -1,13 +1,9 @@
 package dev.pharos.testkit.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +24,7 @@ final class LastRegistrationsFaultIT {
      */
     private static final int UNDER_WAY = 10;
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final TestHttp http = new TestHttp();
 
     @Test
     void showsAnsweredRegistrationsAfterARestart() throws Exception {
@@ -70,8 +65,7 @@ final class LastRegistrationsFaultIT {
 
     private String call(NodeProcess node, String method, String query) throws Exception {
         URI uri = URI.create("http://" + node.address() + "/nacos/v1/ns/instance" + query);
-        HttpRequest request =
-                HttpRequest.newBuilder(uri).method(method, BodyPublishers.noBody()).build();
-        return http.send(request, BodyHandlers.ofString(UTF_8)).body();
+        HttpRequest.Builder request = TestHttp.request(method, uri);
+        return http.send(request).body();
     }
 }

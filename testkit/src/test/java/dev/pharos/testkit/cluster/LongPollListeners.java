@@ -6,11 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,11 +31,7 @@ public final class LongPollListeners implements AutoCloseable {
     /** One of so many polls is followed by a change of the node without a need. */
     private static final int STAYS = 4;
 
-    private final HttpClient http =
-            HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(Duration.ofSeconds(1))
-                    .build();
+    private final TestHttp http = new TestHttp(Duration.ofSeconds(1));
     private final List<NodeProcess> nodes;
     private final List<Listener> listeners = new ArrayList<>();
     private final CountDownLatch over = new CountDownLatch(1);
@@ -83,7 +77,6 @@ public final class LongPollListeners implements AutoCloseable {
     @Override
     public void close() {
         over.countDown();
-        http.shutdownNow();
         http.close();
     }
 
@@ -116,9 +109,9 @@ public final class LongPollListeners implements AutoCloseable {
         /** Returns false when the node did not answer properly. */
         private boolean listensOnce() throws InterruptedException {
             try {
-                HttpResponse<String> poll = http.send(poll(), BodyHandlers.ofString(UTF_8));
+                HttpResponse<String> poll = http.send(poll());
                 if (poll.statusCode() == 200 && !poll.body().isEmpty()) {
-                    HttpResponse<String> read = http.send(read(), BodyHandlers.ofString(UTF_8));
+                    HttpResponse<String> read = http.send(read());
                     if (read.statusCode() == 404) {
                         values.add("(gone)");
                     } else if (read.statusCode() == 200 && !read.body().equals(last())) {
@@ -136,7 +129,7 @@ public final class LongPollListeners implements AutoCloseable {
             return values.isEmpty() ? "" : values.getLast();
         }
 
-        private HttpRequest poll() {
+        private HttpRequest.Builder poll() {
             String md5 = values.isEmpty() ? "" : Md5.of(last());
             String line = key + "\u0002g\u0002" + md5 + "\u0001";
             return request("/v1/cs/configs/listener")
@@ -144,12 +137,11 @@ public final class LongPollListeners implements AutoCloseable {
                     .header("Long-Pulling-Timeout", String.valueOf(HANGS))
                     .POST(
                             BodyPublishers.ofString(
-                                    "Listening-Configs=" + URLEncoder.encode(line, UTF_8)))
-                    .build();
+                                    "Listening-Configs=" + URLEncoder.encode(line, UTF_8)));
         }
 
-        private HttpRequest read() {
-            return request("/v1/cs/configs?group=g&dataId=" + key).build();
+        private HttpRequest.Builder read() {
+            return request("/v1/cs/configs?group=g&dataId=" + key);
         }
 
         private HttpRequest.Builder request(String path) {

@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -40,11 +39,7 @@ final class RoundRobin implements AutoCloseable {
     private final List<String> nodes;
     private final AtomicInteger turn = new AtomicInteger();
     private final HttpServer front;
-    private final HttpClient back =
-            HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(ANSWER)
-                    .build();
+    private final TestHttp back = new TestHttp(ANSWER);
 
     RoundRobin(List<NodeProcess> nodes) throws IOException {
         this.nodes = nodes.stream().map(NodeProcess::address).toList();
@@ -91,7 +86,7 @@ final class RoundRobin implements AutoCloseable {
                         .method(asked.getRequestMethod(), BodyPublishers.ofByteArray(body));
         asked.getRequestHeaders().forEach((name, values) -> copy(request, name, values));
         try {
-            return Optional.of(back.send(request.build(), BodyHandlers.ofByteArray()));
+            return Optional.of(back.send(request, BodyHandlers.ofByteArray()));
         } catch (IOException _) {
             return Optional.empty();
         } catch (InterruptedException ended) {
@@ -109,6 +104,6 @@ final class RoundRobin implements AutoCloseable {
     @Override
     public void close() {
         front.stop(0);
-        back.shutdownNow();
+        back.close();
     }
 }

@@ -3,6 +3,7 @@ package dev.pharos.testkit.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pharos.testkit.cluster.TestHttp;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
 import dev.pharos.testkit.machine.FreePorts;
 import java.io.IOException;
@@ -10,9 +11,7 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -285,11 +284,9 @@ final class DistributionTest {
     private static void publish(String port, String key) throws IOException, InterruptedException {
         String query = "?group=g&content=x&dataId=" + key;
         URI uri = URI.create("http://127.0.0.1:" + port + "/nacos/v1/cs/configs" + query);
-        HttpRequest request =
-                HttpRequest.newBuilder(uri).POST(HttpRequest.BodyPublishers.noBody()).build();
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            assertThat(http.send(request, BodyHandlers.ofString()).body()).isEqualTo("true");
-        }
+        HttpRequest.Builder request = TestHttp.request("POST", uri);
+
+        assertThat(TestHttp.sendOnce(request).body()).isEqualTo("true");
     }
 
     @Test
@@ -352,9 +349,7 @@ final class DistributionTest {
 
     private static int readiness(String port) throws IOException, InterruptedException {
         URI uri = URI.create("http://127.0.0.1:" + port + "/nacos/v1/console/health/readiness");
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            return http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.discarding())
-                    .statusCode();
-        }
+
+        return TestHttp.sendOnce(HttpRequest.newBuilder(uri)).statusCode();
     }
 }

@@ -4,15 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.testkit.cluster.TestHttp;
 import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.repository.Repository;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +25,7 @@ final class Prometheus implements AutoCloseable {
     static final Path SHIPPED = Repository.top().resolve("deploy/monitoring");
 
     private final String address = "127.0.0.1:" + FreePorts.forNode();
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final TestHttp http = new TestHttp();
     private final Process process;
 
     Prometheus(Path folder, List<String> nodes) throws IOException {
@@ -71,9 +70,7 @@ final class Prometheus implements AutoCloseable {
     }
 
     private HttpResponse<String> get(String path) throws IOException, InterruptedException {
-        return http.send(
-                HttpRequest.newBuilder(URI.create("http://" + address + path)).build(),
-                BodyHandlers.ofString());
+        return http.send(HttpRequest.newBuilder(URI.create("http://" + address + path)));
     }
 
     @Override

@@ -4,13 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.testkit.cluster.TestHttp;
 import dev.pharos.testkit.distribution.PlainContainer.Place;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -143,10 +142,8 @@ record RenderedChart(List<Document> resources) {
                                         pod.place().ip(),
                                         port(get.text("port")),
                                         get.text("path")));
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            return http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.discarding())
-                            .statusCode()
-                    == 200;
+        try (TestHttp http = new TestHttp()) {
+            return http.send(HttpRequest.newBuilder(uri)).statusCode() == 200;
         } catch (IOException _) {
             return false;
         }

@@ -3,8 +3,8 @@ package dev.pharos.testkit.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.TestHttp;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ final class BrokenNodeFaultIT {
         Path folder = Path.of("target", "fault", "broken");
         try (NodeProcess node = NodeProcess.startWith(List.of(AGENT), folder);
                 NodeDebugger debugger = new NodeDebugger(agentPort(node));
-                HttpClient http = HttpClient.newHttpClient()) {
+                TestHttp http = new TestHttp()) {
             debugger.breakAt("dev.pharos.core.naming.EphemeralServices", "register");
             var answer = http.sendAsync(register(node), BodyHandlers.ofString());
 
@@ -61,10 +61,10 @@ final class BrokenNodeFaultIT {
         }
     }
 
-    private static HttpRequest register(NodeProcess node) {
+    private static HttpRequest.Builder register(NodeProcess node) {
         String query = "serviceName=s&ip=10.0.0.1&port=80";
         URI uri = URI.create("http://" + node.address() + "/nacos/v1/ns/instance?" + query);
-        return HttpRequest.newBuilder(uri).POST(HttpRequest.BodyPublishers.noBody()).build();
+        return TestHttp.request("POST", uri);
     }
 
     private static int agentPort(NodeProcess node) {

@@ -1,18 +1,17 @@
 package dev.pharos.testkit.fault;
 
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.TestHttp;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
 /** Publishes and reads configurations of one group. */
-record ConfigCalls(HttpClient http, NodeProcess node) implements AutoCloseable {
+record ConfigCalls(TestHttp http, NodeProcess node) implements AutoCloseable {
     ConfigCalls(NodeProcess node) {
-        this(HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build(), node);
+        this(new TestHttp(), node);
     }
 
     /** Returns whether the write was acknowledged. */
@@ -43,7 +42,7 @@ record ConfigCalls(HttpClient http, NodeProcess node) implements AutoCloseable {
     }
 
     private String answer(HttpRequest.Builder request) throws IOException, InterruptedException {
-        return http.send(request.build(), BodyHandlers.ofString()).body();
+        return http.send(request).body();
     }
 
     @Override

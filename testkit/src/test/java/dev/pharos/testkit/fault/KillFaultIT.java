@@ -5,12 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.cluster.Repetitions;
+import dev.pharos.testkit.cluster.TestHttp;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,8 +48,7 @@ final class KillFaultIT {
 
     private final Map<String, Integer> sent = new ConcurrentHashMap<>();
     private final AtomicInteger answers = new AtomicInteger();
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final TestHttp http = new TestHttp();
 
     @Test
     void keepsAcknowledgedWritesAfterKills() throws Exception {
@@ -105,13 +103,13 @@ final class KillFaultIT {
 
     private boolean publish(NodeProcess node, String key, int number)
             throws IOException, InterruptedException {
-        HttpRequest request =
-                request(node, key + "&content=" + number).POST(BodyPublishers.noBody()).build();
-        return http.send(request, BodyHandlers.ofString()).body().equals("true");
+        HttpRequest.Builder request =
+                request(node, key + "&content=" + number).POST(BodyPublishers.noBody());
+        return http.send(request).body().equals("true");
     }
 
     private String read(NodeProcess node, String key) throws IOException, InterruptedException {
-        return http.send(request(node, key).build(), BodyHandlers.ofString()).body();
+        return http.send(request(node, key)).body();
     }
 
     /**
@@ -146,8 +144,8 @@ final class KillFaultIT {
 
     private String ask(NodeProcess node, String what) throws IOException, InterruptedException {
         URI uri = URI.create("http://" + node.address() + "/nacos/v1/cs/" + what);
-        HttpRequest request = HttpRequest.newBuilder(uri).timeout(Duration.ofMinutes(3)).build();
-        return http.send(request, BodyHandlers.ofString()).body();
+        HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(Duration.ofMinutes(3));
+        return http.send(request).body();
     }
 
     private static HttpRequest.Builder request(NodeProcess node, String query) {

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.TestHttp;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -34,8 +34,7 @@ final class LargeRequestsFaultIT {
     private static final int AT_ONCE = 20;
 
     private final NodeProcess node = NodeProcess.start(Path.of("target", "fault", "large"));
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final TestHttp http = new TestHttp();
 
     @AfterEach
     void close() {
@@ -45,18 +44,17 @@ final class LargeRequestsFaultIT {
 
     @Test
     void servesManyImportsAndLongPagesAtOnce() throws IOException {
-        HttpRequest archive =
+        HttpRequest.Builder archive =
                 request("import=true&namespace=&policy=OVERWRITE")
                         .header("Content-Type", "multipart/form-data; boundary=" + BOUNDARY)
-                        .POST(BodyPublishers.ofByteArray(upload()))
-                        .build();
+                        .POST(BodyPublishers.ofByteArray(upload()));
         for (InputStream answer : all(archive)) {
             assertThat(new String(answer.readAllBytes(), ISO_8859_1))
                     .contains("\"succCount\":" + FILES);
         }
 
-        HttpRequest page =
-                request("search=blur&dataId=&group=&pageNo=1&pageSize=" + FILES).GET().build();
+        HttpRequest.Builder page =
+                request("search=blur&dataId=&group=&pageNo=1&pageSize=" + FILES).GET();
         for (InputStream answer : all(page)) {
             assertThat(answer.transferTo(OutputStream.nullOutputStream()))
                     .isGreaterThan(FILES * FILE_BYTES);
@@ -68,7 +66,7 @@ final class LargeRequestsFaultIT {
     }
 
     /** Sends a request many times at once, and returns the bodies, which are read later. */
-    private List<InputStream> all(HttpRequest request) {
+    private List<InputStream> all(HttpRequest.Builder request) {
         List<CompletableFuture<HttpResponse<InputStream>>> answers =
                 IntStream.range(0, AT_ONCE)
                         .mapToObj(_ -> http.sendAsync(request, BodyHandlers.ofInputStream()))

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.TestHttp;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ final class ManyPollsFaultIT {
                     "--set",
                     "pharos.http.long-polls-max=" + MANY);
 
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final TestHttp http = new TestHttp();
 
     @AfterEach
     void close() {
@@ -92,7 +92,7 @@ final class ManyPollsFaultIT {
      */
     private double parked() throws Exception {
         URI uri = URI.create("http://" + node.address() + "/nacos/actuator/prometheus");
-        return http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofLines())
+        return http.send(HttpRequest.newBuilder(uri), HttpResponse.BodyHandlers.ofLines())
                 .body()
                 .filter(line -> line.contains("name=\"longPolling\""))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
@@ -106,12 +106,11 @@ final class ManyPollsFaultIT {
 
     private String ask(String method, String query) throws Exception {
         URI uri = URI.create("http://" + node.address() + "/nacos/v1/cs/configs?" + query);
-        HttpRequest request =
+        HttpRequest.Builder request =
                 HttpRequest.newBuilder(uri)
                         .timeout(Duration.ofMinutes(1))
-                        .method(method, HttpRequest.BodyPublishers.noBody())
-                        .build();
-        var answer = http.send(request, HttpResponse.BodyHandlers.ofString());
+                        .method(method, HttpRequest.BodyPublishers.noBody());
+        var answer = http.send(request);
         return answer.statusCode() + " " + answer.body();
     }
 

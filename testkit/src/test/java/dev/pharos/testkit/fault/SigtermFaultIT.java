@@ -6,14 +6,13 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.testkit.client.GrpcTestClient;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.TestHttp;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -208,14 +207,10 @@ final class SigtermFaultIT {
                                 + "/nacos/v1/ns/instance/list?serviceName=g@@orders"
                                 + "&clientIP=127.0.0.1&udpPort="
                                 + udpPort);
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            HttpRequest request =
-                    HttpRequest.newBuilder(uri)
-                            .header("User-Agent", "Nacos-Java-Client:v1.4.8")
-                            .build();
-            assertThat(http.send(request, HttpResponse.BodyHandlers.ofString()).statusCode())
-                    .isEqualTo(200);
-        }
+
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(uri).header("User-Agent", "Nacos-Java-Client:v1.4.8");
+        assertThat(TestHttp.sendOnce(request).statusCode()).isEqualTo(200);
     }
 
     private boolean listens() {

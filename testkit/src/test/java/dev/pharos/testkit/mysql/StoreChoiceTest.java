@@ -7,12 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.TestHttp;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -154,14 +153,12 @@ final class StoreChoiceTest {
         }
         body.writeBytes("\r\n--cut--\r\n".getBytes(UTF_8));
         String query = "?import=true&policy=OVERWRITE";
-        HttpRequest request =
+        HttpRequest.Builder request =
                 HttpRequest.newBuilder(
                                 URI.create("http://" + node.address() + "/nacos" + CONFIGS + query))
                         .header("Content-Type", "multipart/form-data; boundary=cut")
-                        .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray()))
-                        .build();
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
-        }
+                        .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray()));
+
+        return TestHttp.sendOnce(request).body();
     }
 }

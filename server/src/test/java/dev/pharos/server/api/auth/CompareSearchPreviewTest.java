@@ -8,10 +8,7 @@ import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.io.ByteArrayOutputStream;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Arrays;
 import java.util.List;
@@ -232,23 +229,7 @@ final class CompareSearchPreviewTest {
     }
 
     private JsonObject upload(String token, String path, byte[] zip) throws Exception {
-        String head =
-                "--part\r\nContent-Disposition: form-data;"
-                        + " name=\"file\"; filename=\"a.zip\"\r\n\r\n";
-        List<byte[]> body = List.of(head.getBytes(UTF_8), zip, "\r\n--part--\r\n".getBytes(UTF_8));
-        URI uri = URI.create("http://127.0.0.1:" + node.assembly().httpPort() + "/nacos" + path);
-        HttpRequest request =
-                HttpRequest.newBuilder(uri)
-                        .headers(
-                                "Content-Type",
-                                "multipart/form-data; boundary=part",
-                                "accessToken",
-                                token)
-                        .POST(HttpRequest.BodyPublishers.ofByteArrays(body))
-                        .build();
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            return data(http.send(request, HttpResponse.BodyHandlers.ofString()));
-        }
+        return data(node.upload(token, path, zip));
     }
 
     /** Each file has the text 1, but one named large exceeds the limit. */

@@ -4,13 +4,12 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.bootstrap.node.InMemoryStorage;
 import dev.pharos.server.bootstrap.node.LocalNode;
 import dev.pharos.server.bootstrap.node.NodeAssembly;
+import dev.pharos.server.bootstrap.node.NodeHttp;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -18,7 +17,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 /** A node in memory, its administrator, and a client. */
 public final class RunningNode implements AutoCloseable {
     private final SystemRuntime runtime = new SystemRuntime((_, _) -> {});
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final NodeHttp http = new NodeHttp();
     private final NodeAssembly node;
 
     public RunningNode(Settings settings) throws Exception {
@@ -82,23 +81,21 @@ public final class RunningNode implements AutoCloseable {
 
     public HttpResponse<String> ask(String method, String path, String form, String... headers)
             throws IOException, InterruptedException {
-        return http.send(request(method, path, form, headers), BodyHandlers.ofString());
+        return http.send(request(method, path, form, headers));
     }
 
-    private HttpRequest request(String method, String path, String form, String... headers) {
-        URI uri = URI.create("http://127.0.0.1:" + node.httpPort() + "/nacos" + path);
+    private HttpRequest.Builder request(
+            String method, String path, String form, String... headers) {
         HttpRequest.Builder request =
-                HttpRequest.newBuilder(uri)
-                        .header(
-                                "Content-Type",
-                                form.startsWith("{")
-                                        ? "application/json"
-                                        : "application/x-www-form-urlencoded")
-                        .method(method, HttpRequest.BodyPublishers.ofString(form));
-        if (headers.length > 0) {
-            request.headers(headers);
-        }
-        return request.build();
+                NodeHttp.request(node.httpPort(), method, "/nacos" + path, form);
+        return headers.length > 0 ? request.headers(headers) : request;
+    }
+
+    /** Uploads a zip file as the user of a token. */
+    public HttpResponse<String> upload(String token, String path, byte[] zip) {
+        return http.send(
+                NodeHttp.upload(node.httpPort(), "/nacos" + path, zip)
+                        .header("accessToken", token));
     }
 
     @Override

@@ -6,16 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pharos.server.bootstrap.node.InMemoryStorage;
 import dev.pharos.server.bootstrap.node.LocalNode;
 import dev.pharos.server.bootstrap.node.NodeAssembly;
+import dev.pharos.server.bootstrap.node.NodeHttp;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +28,7 @@ final class McpEndpointsTest {
     private static final String TOOLS = "{'tools':[{'name':'%s','inputSchema':{'type':'object'}}]}";
 
     private final SystemRuntime runtime = new SystemRuntime((_, _) -> {});
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final NodeHttp http = new NodeHttp();
     private final NodeAssembly node;
 
     McpEndpointsTest() throws Exception {
@@ -347,12 +343,6 @@ final class McpEndpointsTest {
     }
 
     private CompletableFuture<HttpResponse<String>> send(String method, String path, String form) {
-        URI uri = URI.create("http://127.0.0.1:" + node.httpPort() + "/nacos" + path);
-        HttpRequest request =
-                HttpRequest.newBuilder(uri)
-                        .header("Content-Type", "application/x-www-form-urlencoded")
-                        .method(method, BodyPublishers.ofString(form))
-                        .build();
-        return http.sendAsync(request, BodyHandlers.ofString());
+        return http.sendAsync(NodeHttp.request(node.httpPort(), method, "/nacos" + path, form));
     }
 }

@@ -7,12 +7,10 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.bootstrap.node.InMemoryStorage;
 import dev.pharos.server.bootstrap.node.LocalNode;
 import dev.pharos.server.bootstrap.node.NodeAssembly;
+import dev.pharos.server.bootstrap.node.NodeHttp;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.settings.Settings;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -27,7 +25,7 @@ final class ConsoleV1Test {
             "/v1/ns/instance?serviceName=s&ip=10.0.0.1&port=80&namespaceId=dev&ephemeral=false";
 
     private final SystemRuntime runtime = new SystemRuntime((_, _) -> {});
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final NodeHttp http = new NodeHttp();
     private final NodeAssembly node;
 
     ConsoleV1Test() throws Exception {
@@ -105,12 +103,6 @@ final class ConsoleV1Test {
 
     private HttpResponse<String> ask(String method, String path, String form)
             throws IOException, InterruptedException {
-        URI uri = URI.create("http://127.0.0.1:" + node.httpPort() + "/nacos" + path);
-        HttpRequest request =
-                HttpRequest.newBuilder(uri)
-                        .header("Content-Type", "application/x-www-form-urlencoded")
-                        .method(method, HttpRequest.BodyPublishers.ofString(form))
-                        .build();
-        return http.send(request, HttpResponse.BodyHandlers.ofString());
+        return http.send(NodeHttp.request(node.httpPort(), method, "/nacos" + path, form));
     }
 }

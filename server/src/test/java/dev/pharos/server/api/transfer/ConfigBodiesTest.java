@@ -8,13 +8,10 @@ import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.bootstrap.node.InMemoryStorage;
 import dev.pharos.server.bootstrap.node.LocalNode;
 import dev.pharos.server.bootstrap.node.NodeAssembly;
+import dev.pharos.server.bootstrap.node.NodeHttp;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.service.config.ConfigImportService.Entry;
 import dev.pharos.server.settings.Settings;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
@@ -30,7 +27,7 @@ final class ConfigBodiesTest {
     private static final String LENGTH = "Content-Length";
 
     private final SystemRuntime runtime = new SystemRuntime((_, _) -> {});
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final NodeHttp http = new NodeHttp();
     private final NodeAssembly node;
 
     ConfigBodiesTest() throws Exception {
@@ -90,12 +87,8 @@ final class ConfigBodiesTest {
     }
 
     private HttpResponse<byte[]> ask(String method, String path, String form) throws Exception {
-        URI uri = URI.create("http://127.0.0.1:" + node.httpPort() + "/nacos" + path);
-        HttpRequest request =
-                HttpRequest.newBuilder(uri)
-                        .header("Content-Type", "application/x-www-form-urlencoded")
-                        .method(method, BodyPublishers.ofString(form))
-                        .build();
-        return http.send(request, BodyHandlers.ofByteArray());
+        return http.send(
+                NodeHttp.request(node.httpPort(), method, "/nacos" + path, form),
+                BodyHandlers.ofByteArray());
     }
 }

@@ -6,14 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pharos.server.bootstrap.node.InMemoryStorage;
 import dev.pharos.server.bootstrap.node.LocalNode;
 import dev.pharos.server.bootstrap.node.NodeAssembly;
+import dev.pharos.server.bootstrap.node.NodeHttp;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.io.ByteArrayOutputStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
@@ -28,10 +25,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Moves configurations between namespaces through archives, with each policy for conflicts. */
 final class ConfigTransferTest {
     private static final String API = "/nacos/v3/admin/cs/config";
-    private static final String BOUNDARY = "boundary";
 
     private final SystemRuntime runtime = new SystemRuntime((_, _) -> {});
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final NodeHttp http = new NodeHttp();
     private final NodeAssembly node;
 
     ConfigTransferTest() throws Exception {
@@ -138,12 +134,9 @@ final class ConfigTransferTest {
         String selection =
                 "[{\"configId\":1},{\"configId\":99},"
                         + "{\"configId\":2,\"targetDataId\":\"c\"},{\"configId\":3}]";
-        HttpRequest request =
-                HttpRequest.newBuilder(uri(API + "/clone?namespaceId=n"))
-                        .header("Content-Type", "application/json")
-                        .POST(BodyPublishers.ofString(selection))
-                        .build();
-        assertThat(http.send(request, BodyHandlers.ofString()).body())
+        var request =
+                NodeHttp.request(node.httpPort(), "POST", API + "/clone?namespaceId=n", selection);
+        assertThat(http.send(request).body())
                 .contains(
                         "1 stored, 3 not stored",
                         "no configuration has this id",
@@ -177,28 +170,11 @@ final class ConfigTransferTest {
     }
 
     private String upload(String path, byte[] archive) throws Exception {
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
-        String head =
-                "--%s\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.zip\"\r\n\r\n"
-                        .formatted(BOUNDARY);
-        body.writeBytes(head.getBytes(UTF_8));
-        body.writeBytes(archive);
-        body.writeBytes(("\r\n--" + BOUNDARY + "--\r\n").getBytes(UTF_8));
-        HttpRequest request =
-                HttpRequest.newBuilder(uri(path))
-                        .header("Content-Type", "multipart/form-data; boundary=" + BOUNDARY)
-                        .POST(BodyPublishers.ofByteArray(body.toByteArray()))
-                        .build();
-        return http.send(request, BodyHandlers.ofString()).body();
+        return http.send(NodeHttp.upload(node.httpPort(), path, archive)).body();
     }
 
     private HttpResponse<byte[]> call(String method, String path) throws Exception {
-        HttpRequest request =
-                HttpRequest.newBuilder(uri(path)).method(method, BodyPublishers.noBody()).build();
-        return http.send(request, BodyHandlers.ofByteArray());
-    }
-
-    private URI uri(String path) {
-        return URI.create("http://127.0.0.1:" + node.httpPort() + path);
+        return http.send(
+                NodeHttp.request(node.httpPort(), method, path), BodyHandlers.ofByteArray());
     }
 }

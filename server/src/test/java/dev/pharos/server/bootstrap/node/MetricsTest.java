@@ -8,11 +8,8 @@ import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +25,7 @@ final class MetricsTest {
     private static final Settings STANDARD = Settings.standard();
 
     private final SystemRuntime runtime = new SystemRuntime((_, _) -> {});
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final NodeHttp http = new NodeHttp();
 
     @AfterEach
     void close() {
@@ -74,10 +71,7 @@ final class MetricsTest {
             String poll = "/nacos/v1/cs/configs/listener?Listening-Configs=d%02g%02%01";
             CompletableFuture<HttpResponse<String>> response =
                     http.sendAsync(
-                            request(node, "POST", poll)
-                                    .header("Long-Pulling-Timeout", "300000")
-                                    .build(),
-                            BodyHandlers.ofString());
+                            request(node, "POST", poll).header("Long-Pulling-Timeout", "300000"));
             await().untilAsserted(
                             () -> assertThat(metrics(node)).contains("name=\"longPolling\"} 1.0"));
 
@@ -142,12 +136,10 @@ final class MetricsTest {
 
     private HttpResponse<String> call(NodeAssembly node, String method, String path)
             throws IOException, InterruptedException {
-        return http.send(request(node, method, path).build(), BodyHandlers.ofString());
+        return http.send(request(node, method, path));
     }
 
     private static HttpRequest.Builder request(NodeAssembly node, String method, String path) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.httpPort() + path))
-                .timeout(TIMEOUT)
-                .method(method, HttpRequest.BodyPublishers.noBody());
+        return NodeHttp.request(node.httpPort(), method, path);
     }
 }

@@ -12,10 +12,6 @@ import dev.pharos.server.spi.AllowedNetworks;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -31,7 +27,7 @@ final class NodeAssemblyTest {
 
     private final List<String> broken = new CopyOnWriteArrayList<>();
     private final SystemRuntime runtime = new SystemRuntime((loop, _) -> broken.add(loop));
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final NodeHttp http = new NodeHttp();
 
     @AfterEach
     void close() {
@@ -210,13 +206,7 @@ final class NodeAssemblyTest {
 
     private String call(int port, String method, String path)
             throws IOException, InterruptedException {
-        URI uri = URI.create("http://127.0.0.1:" + port + path);
-        var answer =
-                http.send(
-                        HttpRequest.newBuilder(uri)
-                                .method(method, HttpRequest.BodyPublishers.noBody())
-                                .build(),
-                        BodyHandlers.ofString());
+        var answer = http.send(NodeHttp.request(port, method, path));
         return answer.statusCode() + " " + answer.body();
     }
 }

@@ -5,10 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pharos.server.api.auth.HttpAuthenticator.Secret;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.settings.Settings;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Requests with the token in the data folder, as {@code pharos user} sends them. */
 final class OperatorLoginTest {
     private final SystemRuntime runtime = new SystemRuntime((_, _) -> {});
-    private final HttpClient client = HttpClient.newHttpClient();
+    private final NodeHttp client = new NodeHttp();
     private NodeAssembly node;
 
     @BeforeEach
@@ -64,12 +60,7 @@ final class OperatorLoginTest {
     }
 
     private String ask(String method, String path) throws Exception {
-        URI uri = URI.create("http://127.0.0.1:" + node.httpPort() + "/nacos" + path);
-        HttpRequest request =
-                HttpRequest.newBuilder(uri)
-                        .header("Authorization", "Bearer token")
-                        .method(method, HttpRequest.BodyPublishers.noBody())
-                        .build();
-        return client.send(request, HttpResponse.BodyHandlers.ofString()).body();
+        var request = NodeHttp.request(node.httpPort(), method, "/nacos" + path);
+        return client.send(request.header("Authorization", "Bearer token")).body();
     }
 }

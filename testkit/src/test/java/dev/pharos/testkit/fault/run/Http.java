@@ -1,11 +1,11 @@
 package dev.pharos.testkit.fault.run;
 
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.TestHttp;
 import dev.pharos.testkit.golden.json.JsonReader;
 import dev.pharos.testkit.golden.json.JsonValue;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -17,11 +17,7 @@ final class Http implements AutoCloseable {
     private static final Duration CONNECT = Duration.ofSeconds(1);
     private static final Duration ANSWER = Duration.ofSeconds(15);
 
-    private final HttpClient http =
-            HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(CONNECT)
-                    .build();
+    private final TestHttp http = new TestHttp(CONNECT);
 
     /** An answer; the status is 0 if none came. */
     record Answer(int status, String body) {
@@ -35,14 +31,12 @@ final class Http implements AutoCloseable {
     }
 
     Answer send(NodeProcess node, String method, String target, Duration timeout) {
-        HttpRequest request =
+        HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create("http://" + node.address() + "/nacos" + target))
                         .timeout(timeout)
-                        .method(method, HttpRequest.BodyPublishers.noBody())
-                        .build();
+                        .method(method, HttpRequest.BodyPublishers.noBody());
         try {
-            HttpResponse<String> response =
-                    http.send(request, HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response = http.send(request);
             return new Answer(response.statusCode(), response.body());
         } catch (IOException failure) {
             return new Answer(0, failure.toString());
@@ -67,6 +61,6 @@ final class Http implements AutoCloseable {
 
     @Override
     public void close() {
-        http.shutdownNow();
+        http.close();
     }
 }

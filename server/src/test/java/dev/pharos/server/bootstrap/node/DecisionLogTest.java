@@ -1,4 +1,4 @@
-package dev.pharos.server.bootstrap.process;
+package dev.pharos.server.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,15 +6,9 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import dev.pharos.server.bootstrap.node.InMemoryStorage;
-import dev.pharos.server.bootstrap.node.LocalNode;
-import dev.pharos.server.bootstrap.node.NodeAssembly;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.state.ConfigStateMachine;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -118,13 +112,8 @@ final class DecisionLogTest {
     }
 
     private static void call(NodeAssembly node, String method, String path) throws Exception {
-        URI uri = URI.create("http://127.0.0.1:" + node.httpPort() + "/nacos" + path);
-        HttpRequest request =
-                HttpRequest.newBuilder(uri)
-                        .method(method, HttpRequest.BodyPublishers.noBody())
-                        .build();
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            http.send(request, BodyHandlers.discarding());
+        try (NodeHttp http = new NodeHttp()) {
+            http.send(NodeHttp.request(node.httpPort(), method, "/nacos" + path));
         }
     }
 }

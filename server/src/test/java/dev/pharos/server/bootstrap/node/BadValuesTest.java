@@ -1,15 +1,10 @@
-package dev.pharos.server.bootstrap.process;
+package dev.pharos.server.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.server.bootstrap.node.InMemoryStorage;
-import dev.pharos.server.bootstrap.node.LocalNode;
-import dev.pharos.server.bootstrap.node.NodeAssembly;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.settings.Settings;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -22,11 +17,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Handling of invalid and extreme request values by a complete node. */
 final class BadValuesTest {
     private static final String CONFIGS = "/nacos/v1/cs/configs";
-    private static final String FORM = "application/x-www-form-urlencoded";
 
     private final AtomicReference<Throwable> broken = new AtomicReference<>();
     private final SystemRuntime runtime = new SystemRuntime((_, failure) -> broken.set(failure));
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final NodeHttp http = new NodeHttp();
     private NodeAssembly node;
 
     @BeforeEach
@@ -68,15 +62,12 @@ final class BadValuesTest {
                 "-1",
             })
     void acceptsAnyLongPollTimeoutAndAnswersOnAChange(String timeout) {
-        HttpRequest poll =
-                HttpRequest.newBuilder(uri(CONFIGS + "/listener"))
-                        .header("Content-Type", FORM)
-                        .header("Long-Pulling-Timeout", timeout)
-                        .POST(HttpRequest.BodyPublishers.ofString("Listening-Configs=d%02g%02%01"))
-                        .build();
+        String lines = "Listening-Configs=d%02g%02%01";
+        var poll =
+                NodeHttp.request(node.httpPort(), "POST", CONFIGS + "/listener", lines)
+                        .header("Long-Pulling-Timeout", timeout);
         CompletableFuture<String> answer =
-                http.sendAsync(poll, BodyHandlers.ofString())
-                        .thenApply(got -> got.statusCode() + " " + got.body());
+                http.sendAsync(poll).thenApply(got -> got.statusCode() + " " + got.body());
         assertThat(post(CONFIGS, "dataId=d&group=g&content=a")).startsWith("200");
         assertThat(answer.orTimeout(5, TimeUnit.MINUTES).join()).startsWith("200 d%02g");
     }
@@ -91,23 +82,15 @@ final class BadValuesTest {
     }
 
     private String get(String path) {
-        return call(HttpRequest.newBuilder(uri(path)).GET());
+        return call(NodeHttp.request(node.httpPort(), "GET", path));
     }
 
     private String post(String path, String form) {
-        return call(
-                HttpRequest.newBuilder(uri(path))
-                        .header("Content-Type", FORM)
-                        .POST(HttpRequest.BodyPublishers.ofString(form)));
+        return call(NodeHttp.request(node.httpPort(), "POST", path, form));
     }
 
     private String call(HttpRequest.Builder request) {
-        return http.sendAsync(request.build(), BodyHandlers.ofString())
-                .thenApply(answer -> answer.statusCode() + " " + answer.body())
-                .join();
-    }
-
-    private URI uri(String path) {
-        return URI.create("http://127.0.0.1:" + node.httpPort() + path);
+        var answer = http.send(request);
+        return answer.statusCode() + " " + answer.body();
     }
 }

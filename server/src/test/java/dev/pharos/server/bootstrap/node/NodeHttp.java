@@ -1,0 +1,69 @@
+package dev.pharos.server.bootstrap.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** The HTTP client with which the tests of this module call a node on this machine. */
+public final class NodeHttp implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    private final HttpClient http = HttpClient.newHttpClient();
+
+    /** Returns a request without a body. The path includes the context path. */
+    public static HttpRequest.Builder request(int port, String method, String path) {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .timeout(TIMEOUT)
+                .method(method, BodyPublishers.noBody());
+    }
+
+    /** Returns a request whose body is a form, or JSON if it begins with a bracket. */
+    public static HttpRequest.Builder request(int port, String method, String path, String body) {
+        boolean isJson = body.startsWith("{") || body.startsWith("[");
+        return request(port, method, path)
+                .header(
+                        "Content-Type",
+                        isJson ? "application/json" : "application/x-www-form-urlencoded")
+                .method(method, BodyPublishers.ofString(body));
+    }
+
+    /** Returns a request that uploads a zip file as a browser does. */
+    public static HttpRequest.Builder upload(int port, String path, byte[] zip) {
+        String head =
+                "--part\r\nContent-Disposition: form-data; name=\"file\";"
+                        + " filename=\"a.zip\"\r\n\r\n";
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        body.writeBytes(head.getBytes(UTF_8));
+        body.writeBytes(zip);
+        body.writeBytes("\r\n--part--\r\n".getBytes(UTF_8));
+        return request(port, "POST", path)
+                .header("Content-Type", "multipart/form-data; boundary=part")
+                .POST(BodyPublishers.ofByteArray(body.toByteArray()));
+    }
+
+    public HttpResponse<String> send(HttpRequest.Builder request) {
+        return sendAsync(request).join();
+    }
+
+    public <T> HttpResponse<T> send(HttpRequest.Builder request, BodyHandler<T> body) {
+        return http.sendAsync(request.build(), body).join();
+    }
+
+    public CompletableFuture<HttpResponse<String>> sendAsync(HttpRequest.Builder request) {
+        return http.sendAsync(request.build(), BodyHandlers.ofString());
+    }
+
+    @Override
+    public void close() {
+        http.close();
+    }
+}
