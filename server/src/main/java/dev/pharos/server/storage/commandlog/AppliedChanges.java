@@ -27,7 +27,7 @@ final class AppliedChanges {
      *
      * @param first first revision
      * @param last last revision that this node had applied
-     * @param subjects configurations and namespaces that they had changed, the last ten
+     * @param targets configurations and namespaces that they had changed, the last ten
      */
     record Lost(long first, long last, List<String> targets) {
         /** Returns the revisions in words. */

@@ -165,7 +165,7 @@ final class EndpointsDocTest {
     }
 
     private static String describe(FieldSpec field) {
-        String name = field.isRequired() ? "**" + field.name() + "**" : field.name();
+        String name = field.isRequired() ? field.name() + "\\*" : field.name();
         return switch (field.place()) {
             case PARAMETER, PARAMETER_OR_JSON, PATH ->
                     name + field.fallbackText().map(text -> "=" + text).orElse("");
