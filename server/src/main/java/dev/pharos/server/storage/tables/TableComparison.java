@@ -55,7 +55,7 @@ public final class TableComparison {
     /**
      * Configuration, gray release or namespace.
      *
-     * @param subject as that of a command which changes it
+     * @param target as that of a command which changes it
      * @param name of a gray release; empty for the others
      */
     public record Item(Object target, String name) {}
