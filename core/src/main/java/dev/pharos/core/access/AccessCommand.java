@@ -12,16 +12,18 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Change of users, roles, permissions or the signing key, or an entry of the audit trail.
+ * A command that changes users, roles, permissions or the signing key, or adds an entry to the
+ * audit trail.
  *
- * <p>No command shows its secrets as text, because commands end up in log lines.
+ * <p>The {@code toString} of a command never shows a secret, because commands are written to the
+ * log file.
  */
 public sealed interface AccessCommand extends Command<AccessOutcome> {
     Author author();
 
     long atMillis();
 
-    /** Returns the change in words, without secrets. */
+    /** Returns a description of the change that contains no secrets. */
     default String change() {
         return declaration().line().get();
     }
@@ -63,7 +65,9 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
         }
     }
 
-    /** Creates the first administrator. Refused once there has been any. */
+    /**
+     * Creates the first administrator. The command is refused if an administrator has ever existed.
+     */
     record CreateFirstAdmin(String name, String passwordHash, Author author, long atMillis)
             implements AccessCommand {
         @Override
@@ -88,9 +92,11 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
     }
 
     /**
-     * Takes a role away. The last administrator keeps its role, unless all lose it.
+     * Revokes a role from one user or from all users. The command is refused if it names the last
+     * administrator and the administrator role.
      *
-     * @param user absent: from all users, and its permissions are removed too
+     * @param user the user who loses the role. If empty, all users lose the role, and its
+     *     permissions are removed too.
      */
     record RevokeRole(String role, Optional<String> user, Author author, long atMillis)
             implements AccessCommand {
@@ -105,7 +111,10 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
         }
     }
 
-    /** Adds a permission to a role; one that it has already is no fault. */
+    /**
+     * Adds a permission to a role. The command also succeeds if the role already has the
+     * permission.
+     */
     record GrantPermission(Permission permission, Author author, long atMillis)
             implements AccessCommand {
         @Override
@@ -114,7 +123,10 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
         }
     }
 
-    /** Removes a permission; an absent one is no fault. */
+    /**
+     * Removes a permission from a role. The command also succeeds if the role does not have the
+     * permission.
+     */
     record RevokePermission(Permission permission, Author author, long atMillis)
             implements AccessCommand {
         @Override
@@ -124,10 +136,10 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
     }
 
     /**
-     * Sets the key that signs tokens. Refused once there is one, so that of several nodes that
-     * generate a key at the same time one wins.
+     * Sets the key that signs tokens. The command is refused if a key already exists. So if several
+     * nodes generate a key at the same time, only the first key is used.
      *
-     * @param key in Base64
+     * @param key the key in Base64
      */
     record SetSigningKey(String key, Author author, long atMillis) implements AccessCommand {
         @Override
@@ -142,8 +154,8 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
     }
 
     /**
-     * Adds an entry to the audit trail, for a change of another kind that has been made. The node
-     * appends it for any user, past the check of rights.
+     * Adds an audit trail entry for a change that another command has made, such as the creation of
+     * a namespace. The node appends this command for any user, without checking the user's rights.
      */
     record RecordChange(String change, Author author, long atMillis) implements AccessCommand {
         @Override
@@ -156,7 +168,10 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
         return declare(level, new Right.Admin(subject), line);
     }
 
-    /** {@link AccessState} itself adds each of these commands to the audit trail. */
+    /**
+     * Declares a command that is recorded only in the log file, because {@link AccessState} itself
+     * adds each access command to the audit trail.
+     */
     private static Declaration declare(FeatureLevel level, Right right, Supplier<String> line) {
         return new Declaration(level, right, Audit.LOG_FILE, line);
     }

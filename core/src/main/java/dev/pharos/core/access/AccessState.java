@@ -17,11 +17,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * State of accounts. A state machine with a single writer applies committed commands to it. Each
- * command that was not refused leaves an entry in the audit trail.
+ * The state of all accounts. A state machine with a single writer applies committed commands to it.
+ * Each successful command adds an entry to the audit trail.
  *
- * <p>Limit: {@value #USERS_MAX} users, {@value #PERMISSIONS_MAX} permissions, {@value #ROLES_MAX}
- * roles of a user, and the last {@value #AUDIT_MAX} entries of the audit trail.
+ * <p>The state holds at most {@value #USERS_MAX} users, {@value #PERMISSIONS_MAX} permissions and
+ * {@value #ROLES_MAX} roles per user. It keeps the last {@value #AUDIT_MAX} entries of the audit
+ * trail.
  */
 public final class AccessState implements Subject.State<AccessCommand, AccessView> {
     public static final Subject<AccessCommand, AccessView> SUBJECT =
@@ -78,7 +79,10 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
             case RemoveUser remove -> remove(remove.name());
             case CreateFirstAdmin create ->
                     isClaimed
-                            ? refused("administrator", create.name(), "there has been one already")
+                            ? refused(
+                                    "administrator",
+                                    create.name(),
+                                    "the first administrator has already been created")
                             : claim(create);
             case GrantRole grant ->
                     users.get(grant.user())
@@ -92,7 +96,7 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
             }
             case SetSigningKey set -> {
                 if (signingKey.isPresent()) {
-                    yield refused("signing key", "of tokens", "there is one already");
+                    yield refused("signing key", "for tokens", "it exists already");
                 }
                 signingKey = Optional.of(set.key());
                 yield DONE;
@@ -162,7 +166,8 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
             return refused(
                     "user",
                     revoke.user().get(),
-                    "it is the last administrator (make another one first)");
+                    "this user is the last administrator; make another user an administrator"
+                            + " first");
         }
         for (User user : users.values()) {
             if (revoke.user().map(user.name()::equals).orElse(true)) {

@@ -7,14 +7,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Users, permissions and the audit trail at one moment.
+ * An immutable view of the users, the permissions and the audit trail.
  *
- * @param users by name
- * @param signingKey in Base64; absent until one was generated
- * @param isClaimed whether there has been an administrator, so that nobody can make another one
- *     without a login
- * @param audit by number
- * @param lastEntry number of the newest entry of the audit trail; 0 before the first
+ * @param users the users by name
+ * @param signingKey the key that signs tokens, in Base64, or empty until a key is generated
+ * @param isClaimed whether an administrator has ever existed. If so, nobody can create an
+ *     administrator without logging in.
+ * @param audit the entries of the audit trail by number
+ * @param lastEntry the number of the newest entry of the audit trail, or 0 if the trail is empty
  */
 public record AccessView(
         ImmutableTreeMap<String, User> users,
@@ -23,7 +23,7 @@ public record AccessView(
         boolean isClaimed,
         ImmutableTreeMap<Long, AuditEntry> audit,
         long lastEntry) {
-    /** State before the first command. */
+    /** The state before the first command. */
     public static final AccessView EMPTY =
             new AccessView(
                     ImmutableTreeMap.empty(),
@@ -33,7 +33,7 @@ public record AccessView(
                     ImmutableTreeMap.empty(),
                     0);
 
-    /** Returns a copy with one more user, read from a snapshot. */
+    /** Returns a copy with one more user. Used to load a snapshot. */
     public AccessView with(User user) {
         return new AccessView(
                 users.with(user.name(), user),
@@ -44,7 +44,7 @@ public record AccessView(
                 lastEntry);
     }
 
-    /** Returns a copy with one more permission, read from a snapshot. */
+    /** Returns a copy with one more permission. Used to load a snapshot. */
     public AccessView with(Permission permission) {
         return new AccessView(
                 users,
@@ -55,7 +55,7 @@ public record AccessView(
                 lastEntry);
     }
 
-    /** Returns a copy with one more entry of the audit trail, read from a snapshot. */
+    /** Returns a copy with one more audit trail entry. Used to load a snapshot. */
     public AccessView with(AuditEntry entry) {
         return new AccessView(
                 users,
@@ -88,7 +88,7 @@ public record AccessView(
         return found;
     }
 
-    /** Compares the values of the maps, which contain their keys. */
+    /** Compares only the values of the maps, because each value contains its own key. */
     @Override
     public boolean equals(Object other) {
         return other instanceof AccessView view
@@ -105,13 +105,16 @@ public record AccessView(
         return Objects.hash(users.size(), permissions.size(), signingKey, lastEntry);
     }
 
-    /** Does not show the key, because values end up in log lines. */
+    /** Leaves out the signing key, because this text may be written to the log file. */
     @Override
     public String toString() {
         return users.size() + " users, " + permissions.size() + " permissions";
     }
 
-    /** Returns whether there has been no administrator, and the name of the first one is free. */
+    /**
+     * Returns whether the first administrator can still be created. This requires that no
+     * administrator has ever existed, and that no user is named {@link User#FIRST_ADMIN}.
+     */
     public boolean awaitsFirstAdmin() {
         return !isClaimed && users.get(User.FIRST_ADMIN).isEmpty();
     }

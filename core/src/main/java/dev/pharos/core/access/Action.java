@@ -11,7 +11,9 @@ public enum Action {
         this.letter = letter;
     }
 
-    /** Returns whether the action of a permission, such as {@code rw}, includes this one. */
+    /**
+     * Returns whether the granted actions of a permission, such as {@code rw}, include this action.
+     */
     boolean isIn(String granted) {
         return granted.indexOf(letter) >= 0;
     }

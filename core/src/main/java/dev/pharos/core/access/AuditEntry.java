@@ -3,13 +3,13 @@ package dev.pharos.core.access;
 import dev.pharos.core.config.Author;
 
 /**
- * Entry of the audit trail: a change and its author.
+ * An entry of the audit trail, which records a change and its author.
  *
- * @param number of the entry; rises by one
- * @param change in words, such as {@code create user alice}
+ * @param number the sequence number of the entry
+ * @param change a description of the change, such as {@code create user alice}
  */
 public record AuditEntry(long number, long atMillis, Author author, String change) {
-    /** Unit: characters. */
+    /** The maximum length of the description, in characters. */
     static final int CHANGE_MAX = 400;
 
     static String shorten(String change) {

@@ -5,16 +5,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Right of a role to access resources.
+ * The right of a role to access resources.
  *
- * @param resource pattern of {@link Resource#toString}, where {@code *} stands for any characters
+ * @param resource a pattern that is matched against {@link Resource#toString}. A {@code *} matches
+ *     any characters.
  * @param action {@code r}, {@code w} or {@code rw}
  */
 public record Permission(String role, String resource, String action)
         implements Comparable<Permission> {
     private static final String PUBLIC = "public";
 
-    /** Returns whether any of these rights covers the access. */
+    /** Returns whether any of the granted permissions allows the action on the target. */
     public static boolean permit(List<Permission> granted, Action wanted, Resource target) {
         String text = target.toString();
         for (Permission permission : granted) {
@@ -26,9 +27,10 @@ public record Permission(String role, String resource, String action)
     }
 
     /**
-     * Returns whether this right covers the access.
+     * Returns whether this permission allows the action on the target.
      *
-     * @param text of {@code target}, which is the same for all permissions
+     * @param text the result of {@code target.toString()}, which the caller computes once for all
+     *     permissions
      */
     private boolean permits(Action wanted, Resource target, String text) {
         String pattern = canonicalResource();
@@ -37,7 +39,10 @@ public record Permission(String role, String resource, String action)
                 && isInGroup(pattern, target.group());
     }
 
-    /** Returns whether any of these rights covers a part of {@code all}, such as one service. */
+    /**
+     * Returns whether any of the granted permissions allows the action on at least a part of {@code
+     * all}, such as a single service of a namespace.
+     */
     public static boolean permitPart(List<Permission> granted, Action wanted, Resource all) {
         return granted.stream().anyMatch(one -> one.permitsPart(wanted, all));
     }
@@ -55,16 +60,18 @@ public record Permission(String role, String resource, String action)
     }
 
     /**
-     * Names the public namespace as resources do. Source: Nacos 2 names it by an empty text, and
-     * Nacos 3 by public.
+     * Returns the resource pattern with the public namespace spelled {@code public}, as {@link
+     * Resource} spells it. Nacos 2 uses an empty string for the public namespace, and Nacos 3 uses
+     * {@code public}.
      */
     private String canonicalResource() {
         return resource.startsWith(":") ? PUBLIC + resource : resource;
     }
 
     /**
-     * Returns whether the group of a pattern covers another one. Groups may contain colons, so
-     * {@code dev:shop:*} as a whole would also match the group {@code shop:secret}.
+     * Returns whether the group part of the pattern matches the given group. The group is checked
+     * separately because group names may contain colons. Otherwise the pattern {@code dev:shop:*}
+     * would also match the group {@code shop:secret}.
      */
     private static boolean isInGroup(String pattern, String group) {
         int start = pattern.indexOf(':') + 1;
@@ -74,8 +81,8 @@ public record Permission(String role, String resource, String action)
     }
 
     /**
-     * Returns this right as every Nacos understands it: with an empty text for the public
-     * namespace.
+     * Returns this permission with an empty string for the public namespace, because every Nacos
+     * version understands that spelling.
      */
     public Permission portable() {
         return resource.startsWith(PUBLIC + ":")
@@ -83,7 +90,7 @@ public record Permission(String role, String resource, String action)
                 : this;
     }
 
-    /** Returns all ways to write this right. */
+    /** Returns this permission in each spelling of the public namespace. */
     public List<Permission> spellings() {
         return Stream.of(portable(), new Permission(role, canonicalResource(), action))
                 .distinct()

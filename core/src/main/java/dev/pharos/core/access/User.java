@@ -4,16 +4,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Account of a person or a program.
+ * The account of a person or a program.
  *
- * @param passwordHash of bcrypt, as Nacos stores it
- * @param roles in alphabetical order; a role exists as long as a user has it
+ * @param passwordHash the bcrypt hash of the password, as Nacos stores it
+ * @param roles the user's roles in alphabetical order. A role exists as long as at least one user
+ *     has it.
  */
 public record User(String name, String passwordHash, List<String> roles) {
     /** The role that may do everything. */
     public static final String ADMIN_ROLE = "ROLE_ADMIN";
 
-    /** The administrator that Nacos creates first. */
+    /** The name of the first administrator, as in Nacos. */
     public static final String FIRST_ADMIN = "nacos";
 
     public User {
@@ -42,7 +43,7 @@ public record User(String name, String passwordHash, List<String> roles) {
                 name, passwordHash, roles.stream().filter(one -> !one.equals(role)).toList());
     }
 
-    /** Does not show the hash, because values end up in log lines. */
+    /** Leaves out the password hash, because this text may be written to the log file. */
     @Override
     public String toString() {
         return name + roles;

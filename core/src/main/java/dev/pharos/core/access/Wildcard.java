@@ -1,10 +1,16 @@
 package dev.pharos.core.access;
 
-/** Patterns in which {@code *} stands for any characters, and all others for themselves. */
+/**
+ * Matches patterns in which {@code *} matches any characters. Every other character matches only
+ * itself.
+ */
 public final class Wildcard {
     private Wildcard() {}
 
-    /** Compares the whole text. Takes at most the product of both lengths. */
+    /**
+     * Returns whether the pattern matches the whole text. In the worst case, the time is
+     * proportional to the pattern length times the text length.
+     */
     public static boolean matches(String pattern, String text) {
         int at = 0;
         int in = 0;

@@ -1,12 +1,15 @@
 package dev.pharos.core.command;
 
 /**
- * Durable change. Its outcome depends only on the state that it is applied to, so all nodes reach
- * the same one.
+ * A durable change of the state. The outcome depends only on the command and on the current state,
+ * so all nodes compute the same outcome.
  *
- * @param <O> the outcome
+ * @param <O> the type of the outcome
  */
 public interface Command<O extends Outcome> {
-    /** Each record has its own: a default would give a new command the level of an old one. */
+    /**
+     * Returns the declaration of this command. This method has no default implementation, so that a
+     * new command cannot inherit an old feature level by mistake.
+     */
     Declaration declaration();
 }

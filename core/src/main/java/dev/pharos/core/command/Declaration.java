@@ -3,20 +3,28 @@ package dev.pharos.core.command;
 import java.util.function.Supplier;
 
 /**
- * Facts about a command for the log, the check of rights and the audit trail.
+ * Declares what a command requires and how it is logged.
  *
- * @param level the level that every member must have before the command is appended
+ * @param level the feature level that every member must support before the command is appended
  * @param right the right that the caller must have
- * @param line the change in words, without secrets; built only if it is written
+ * @param line a description of the change without secrets, which is built only when it is logged
  */
 public record Declaration(FeatureLevel level, Right right, Audit audit, Supplier<String> line) {
-    /** Place where a successful command is recorded. Refusals always go to the log file. */
+    /**
+     * The place where a successful command is recorded. Refused commands are always recorded in the
+     * log file.
+     */
     public enum Audit {
-        /** The log file of the node that was asked. */
+        /** The log file of the node that received the request. */
         LOG_FILE,
-        /** The log file of the node that was asked, and the audit trail of the cluster. */
+        /**
+         * The log file of the node that received the request, and the audit trail of the cluster.
+         */
         TRAIL,
-        /** The history, and the log file of every node, which writes both as it applies it. */
+        /**
+         * The configuration history and the log file. Every node writes both when it applies the
+         * command.
+         */
         HISTORY
     }
 }

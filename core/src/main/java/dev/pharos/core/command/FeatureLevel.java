@@ -1,10 +1,10 @@
 package dev.pharos.core.command;
 
 /**
- * Set of commands that a release can read. A release that adds commands adds the next level, and
- * reads all lower ones. Nodes report their number to one another.
+ * A numbered set of commands that a release can read. A release that adds commands introduces the
+ * next level, and can still read all lower levels. Nodes report their level to each other.
  *
- * @param features the additions of this level; completes the refusal <i>no … yet</i>
+ * @param features the names of the features that this level adds, for use in error messages
  */
 public record FeatureLevel(int number, String features) {
     public static final FeatureLevel FIRST = new FeatureLevel(1, "configurations or services");

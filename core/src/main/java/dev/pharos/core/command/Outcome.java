@@ -5,6 +5,9 @@ import java.util.Optional;
 
 /** Result of applying a command. */
 public interface Outcome {
-    /** Returns why the command was refused and changed nothing; empty if it was applied. */
+    /**
+     * Returns the reason why the command was refused, or empty if it was applied. A refused command
+     * changes nothing.
+     */
     Optional<Fault> refusal();
 }

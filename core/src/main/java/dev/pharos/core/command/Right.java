@@ -4,7 +4,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Resource;
 import java.util.List;
 
-/** Right that a command requires of its caller. */
+/** The right that a caller needs in order to run a command. */
 public sealed interface Right {
     /** The permission to write a resource. */
     record Write(Resource resource) implements Right {}
@@ -13,13 +13,14 @@ public sealed interface Right {
     record WriteAll(List<ConfigKey> keys) implements Right {}
 
     /**
-     * The role of an administrator; {@code subject} completes <i>no permission to administer</i>.
+     * The caller must be an administrator. The error message is <i>no permission to administer</i>,
+     * followed by {@code subject}.
      */
     record Admin(String subject) implements Right {}
 
-    /** The login of this user, or the role of an administrator. */
+    /** The caller must be logged in as this user or as an administrator. */
     record Owner(String user) implements Right {}
 
-    /** No right at all. */
+    /** Any caller may run the command. */
     record Anyone() implements Right {}
 }

@@ -3,27 +3,34 @@ package dev.pharos.core.command;
 import java.util.function.Supplier;
 
 /**
- * Part of the durable state that lives in the replicated log alone, with either store.
+ * A part of the durable state, such as the accounts or the locks. A subject is always stored in the
+ * replicated log, even when configurations are stored in MySQL.
  *
- * @param commands the sealed interface of its commands
- * @param states creates an empty state
- * @param <V> the immutable view of the state, for readers and snapshots; needs {@code equals}
+ * @param commands the sealed interface of the subject's commands
+ * @param states a factory for an empty state
+ * @param <V> the type of the immutable view that readers and snapshots use. It must implement
+ *     {@code equals}.
  */
 public record Subject<C extends Command<?>, V>(
         String name, Class<C> commands, Supplier<State<C, V>> states) {
-    /** State machine of a subject. Thread: one at a time. */
+    /** The state machine of a subject. Not thread-safe. */
     public interface State<C, V> {
-        /** Applies a committed command, and returns an outcome of the type that it declares. */
+        /**
+         * Applies a committed command. Returns an outcome of the type that the command declares.
+         */
         Outcome apply(C command);
 
-        /** Returns the state as it is now. Called after each batch, so it must not copy much. */
+        /**
+         * Returns a view of the current state. This method is called after each batch of commands,
+         * so it must not copy much data.
+         */
         V view();
 
-        /** Replaces the state. */
+        /** Replaces the whole state with the given view. */
         void restore(V view);
     }
 
-    /** Returns the view before the first command. */
+    /** Returns the view of the empty state. */
     public V empty() {
         return states.get().view();
     }

@@ -1,4 +1,4 @@
-/** The parts that the durable commands of all subjects share. */
+/** The types that all durable commands have in common. */
 @NullMarked
 package dev.pharos.core.command;
 

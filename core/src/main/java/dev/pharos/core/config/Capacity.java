@@ -5,26 +5,31 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Capacity settings of a group or a namespace. They are stored and shown but not enforced, as in
- * Nacos with its default settings.
+ * The capacity settings of a group or a namespace. They are stored and shown but not enforced.
+ * Nacos does the same by default.
  *
- * @param quota number of configurations
- * @param contentMax size of one configuration; unit: bytes
- * @param aggregatesMax number of parts of an aggregated configuration; Pharos aggregates nothing
- * @param aggregateMax size of such a part; unit: bytes
+ * @param quota the maximum number of configurations
+ * @param contentMax the maximum size of one configuration, in bytes
+ * @param aggregatesMax the maximum number of parts of an aggregated configuration, a Nacos feature
+ *     that Pharos does not have
+ * @param aggregateMax the maximum size of one such part, in bytes
  */
 public record Capacity(int quota, int contentMax, int aggregatesMax, int aggregateMax) {
-    /** Capacity where none is set. Source: golden 22-config-v1-search-history/cap-tenant. */
+    /**
+     * The default capacity. Nacos uses the same values (see the golden test
+     * 22-config-v1-search-history/cap-tenant).
+     */
     public static final Capacity STANDARD = new Capacity(200, 102_400, 10_000, 1024);
 
-    /** Kind of subject that a capacity applies to. */
+    /** The kind of scope that a capacity applies to. */
     public enum Kind {
         GROUP,
         NAMESPACE
     }
 
     /**
-     * Group or namespace that a capacity applies to; the group with an empty name is the cluster.
+     * The group or namespace that a capacity applies to. A group with an empty name means the whole
+     * cluster.
      */
     public record Scope(Kind kind, String name) implements Comparable<Scope> {
         private static final Comparator<Scope> ORDER =
@@ -40,7 +45,7 @@ public record Capacity(int quota, int contentMax, int aggregatesMax, int aggrega
         }
     }
 
-    /** Partial update of a capacity; absent fields keep their value. */
+    /** A partial update of a capacity. A field that is empty here keeps its current value. */
     public record Update(
             Optional<Integer> quota,
             Optional<Integer> contentMax,

@@ -1,15 +1,16 @@
 package dev.pharos.core.config;
 
 /**
- * Numbers and time of a committed command. A log assigns them where configurations are rows of a
- * database, which numbers them itself; otherwise the state counts.
+ * The numbers and the time that the database has assigned to a committed command. A stamp is only
+ * used when configurations are stored in a database. Otherwise {@link ConfigState} generates the
+ * numbers itself.
  *
- * @param revision revision of the change
- * @param id id of the configuration or gray release, used if the command creates it
- * @param row number of the history row; {@link #NO_ROW} if there is none
- * @param atMillis time of the change; unit: milliseconds since 1970
+ * @param revision the revision of the change
+ * @param id the id for the configuration or gray release, used only if the command creates it
+ * @param row the number of the history row, or {@link #NO_ROW} if the change has no history row
+ * @param atMillis the time of the change, in milliseconds since 1970
  */
 public record CommitStamp(long revision, long id, long row, long atMillis) {
-    /** Value of {@code row} for a change that leaves no history. */
+    /** The value of {@code row} for a change that adds no history row. */
     public static final long NO_ROW = 0;
 }

@@ -21,20 +21,20 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Durable change of configurations or namespaces.
+ * A durable change of configurations or namespaces.
  *
- * <p>Unit: {@code atMillis} is milliseconds since 1970, set by the {@code service} package; it is
- * only recorded and shown.
+ * <p>The {@code service} package sets {@code atMillis}, in milliseconds since 1970. This time is
+ * only stored and shown.
  */
 public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     long atMillis();
 
-    /** Returns the upper bound of the memory that this command adds to the state. Unit: bytes. */
+    /** Returns an upper bound for the memory that this command adds to the state, in bytes. */
     default long bytes() {
         return 0;
     }
 
-    /** Returns the same command with another time. */
+    /** Returns a copy of this command with the given time. */
     default ConfigCommand at(long millis) {
         return switch (this) {
             case Publish(var key, var content, var metadata, var gray, var expected, var by, _) ->
@@ -62,7 +62,7 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
         };
     }
 
-    /** Command that changes one configuration, and can be a part of a {@link ChangeSet}. */
+    /** A command that changes one configuration. It can be part of a {@link ChangeSet}. */
     sealed interface Step extends ConfigCommand {
         ConfigKey key();
     }
@@ -70,8 +70,8 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     /**
      * Publishes a configuration or one of its gray releases.
      *
-     * @param gray rule of the gray release; absent: the formal version
-     * @param expected condition on the current content of that version
+     * @param gray the rule of the gray release, or empty to publish the formal version
+     * @param expected the condition that the current version must meet
      */
     record Publish(
             ConfigKey key,
@@ -82,7 +82,10 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
             Author author,
             long atMillis)
             implements Step {
-        /** Returns the same command for another form of the content. */
+        /**
+         * Returns a copy of this command with another content and condition, for example after
+         * encryption.
+         */
         public Publish with(ConfigContent other, Optional<Expected> condition) {
             return new Publish(key, other, metadata, gray, condition, author, atMillis);
         }
@@ -121,44 +124,48 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     }
 
     /**
-     * Condition of a compare-and-set.
+     * The condition of a compare-and-set.
      *
-     * @param md5 expected md5 of the current content; {@link ConfigContent#NO_MD5}: no content
-     * @param always whether the condition also applies when there is no content; otherwise the
-     *     first content is accepted, as in Nacos
-     * @param metadataDigest digest of the type and the metadata that the formal version must have;
-     *     absent if they may have any value
+     * @param md5 the expected md5 of the current content, or {@link ConfigContent#NO_MD5} to expect
+     *     no content
+     * @param always whether the md5 is also checked when no content exists yet. If false, the first
+     *     publish always succeeds, as in Nacos.
+     * @param metadataDigest the digest of the type and the metadata that the formal version must
+     *     have, or empty to accept any type and metadata
      */
     record Expected(String md5, boolean always, Optional<String> metadataDigest) {
-        /** Takes the place of the md5 in a condition that is only about type and metadata. */
+        /** The value of {@code md5} for a condition that checks only the type and the metadata. */
         public static final String ANY_CONTENT = "*";
 
-        /** Requires that there is no content yet. */
+        /** The condition that no content exists yet. */
         public static final Expected NOTHING = new Expected(ConfigContent.NO_MD5, true);
 
-        /** Creates a condition on the content alone. */
+        /** Creates a condition that checks only the content. */
         public Expected(String md5, boolean always) {
             this(md5, always, Optional.empty());
         }
 
-        /** Condition from the {@code casMd5} of Nacos clients; a blank value is no condition. */
+        /**
+         * Converts the {@code casMd5} parameter of Nacos clients to a condition. Returns empty if
+         * the parameter is blank.
+         */
         public static Optional<Expected> ofNacos(Optional<String> casMd5) {
             return casMd5.filter(md5 -> !md5.isBlank()).map(md5 -> new Expected(md5, false));
         }
 
-        /** Returns this condition, which then also requires this type and this metadata. */
+        /** Returns a copy of this condition that also requires the given type and metadata. */
         public Expected andMetadata(String type, ConfigMetadata metadata) {
             return new Expected(md5, always, Optional.of(metadata.digest(type)));
         }
 
-        /** Returns whether a content with this md5 meets the condition on the content. */
+        /** Returns whether the md5 of the current content meets this condition. */
         public boolean acceptsMd5(String found) {
             return md5.equals(found)
                     || (!always && found.equals(ConfigContent.NO_MD5))
                     || (metadataDigest.isPresent() && md5.equals(ANY_CONTENT));
         }
 
-        /** Returns whether a formal version meets the condition on type and metadata. */
+        /** Returns whether the type and the metadata of the formal version meet this condition. */
         boolean acceptsMetadata(Optional<Configuration> found) {
             return metadataDigest.isEmpty()
                     || metadataDigest.equals(
@@ -166,7 +173,10 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
         }
     }
 
-    /** Removes the formal version and keeps gray releases; succeeds when there is none. */
+    /**
+     * Removes the formal version of a configuration, and keeps its gray releases. The command also
+     * succeeds if no formal version exists.
+     */
     record Remove(ConfigKey key, Author author, long atMillis) implements Step {
         @Override
         public Declaration declaration() {
@@ -174,7 +184,10 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
         }
     }
 
-    /** Removes a gray release by its name. Fails: {@code NotFound}. */
+    /**
+     * Removes a gray release by its name. Fails with {@code NotFound} if the gray release does not
+     * exist.
+     */
     record RemoveGray(ConfigKey key, String name, Author author, long atMillis) implements Step {
         @Override
         public Declaration declaration() {
@@ -183,14 +196,14 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     }
 
     /**
-     * Makes all of its steps, or none. Fails: {@code Conflict}; {@code FailedPrecondition} if its
-     * publication was cancelled.
+     * Applies several steps atomically. Fails with {@code Conflict} if a condition is not met, and
+     * with {@code FailedPrecondition} if the publication was cancelled.
      *
-     * @param expected md5 that the formal version of each configuration must have; {@link
-     *     ConfigContent#NO_MD5} if it must not exist
-     * @param steps their own conditions are checked before the first step is made. A gray release
-     *     that is gone already is no fault
-     * @param publication number of the publication of a change request; 0 for any other set
+     * @param expected the md5 that the formal version of each configuration must have, or {@link
+     *     ConfigContent#NO_MD5} if that version must not exist
+     * @param steps the steps. The conditions of all steps are checked before the first step is
+     *     applied. A step that removes a missing gray release is ignored.
+     * @param publication the publication number if this set publishes a change request, otherwise 0
      */
     record ChangeSet(
             SortedMap<ConfigKey, String> expected,
@@ -203,7 +216,7 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
             steps = List.copyOf(steps);
         }
 
-        /** Returns the configurations that it changes or depends on. */
+        /** Returns the configurations that this set changes or checks. */
         public List<ConfigKey> keys() {
             return Stream.concat(expected.keySet().stream(), steps.stream().map(Step::key))
                     .distinct()
@@ -232,8 +245,8 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     }
 
     /**
-     * Makes sure that the {@link ChangeSet} of a publication is never applied from now on. Fails:
-     * {@code FailedPrecondition} if it has been applied.
+     * Cancels a publication, so that its {@link ChangeSet} is refused from now on. Fails with
+     * {@code FailedPrecondition} if the change set has already been applied.
      */
     record CancelPublication(long publication, long atMillis) implements ConfigCommand {
         @Override
@@ -246,7 +259,10 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
         }
     }
 
-    /** Stores contents in another form, also in the history. It is no change of a configuration. */
+    /**
+     * Replaces stored contents with their encrypted or decrypted form, including the contents in
+     * the history. This does not count as a change of the configurations.
+     */
     record ReplaceContents(Replacements replacements, long atMillis) implements ConfigCommand {
         @Override
         public long bytes() {
@@ -264,7 +280,8 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     }
 
     /**
-     * Removes history rows that are older, and those beyond the newest {@code keepMax} of each key.
+     * Removes the history rows that are older than {@code beforeMillis}, and keeps at most the
+     * newest {@code keepMax} rows of each configuration.
      */
     record PurgeHistory(long beforeMillis, int keepMax, long atMillis) implements ConfigCommand {
         @Override
@@ -274,12 +291,12 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     }
 
     /**
-     * Removes the oldest history rows of all configurations until both limits hold. The limits are
-     * part of the command, because nodes with different settings would otherwise keep different
-     * rows.
+     * Removes the oldest history rows of all configurations until the history is within both
+     * limits. The limits are part of the command, because nodes with different settings would
+     * otherwise keep different rows.
      *
-     * @param keepBytes maximum memory for the rows
-     * @param keepSize maximum size of their stored bodies
+     * @param keepBytes the maximum memory for the rows, in bytes
+     * @param keepSize the maximum total size of the stored bodies, in bytes
      */
     record TrimHistory(long keepBytes, long keepSize, long atMillis) implements ConfigCommand {
         @Override
@@ -306,7 +323,9 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
         }
     }
 
-    /** Creates a namespace. Fails: {@code FailedPrecondition} when it exists. */
+    /**
+     * Creates a namespace. Fails with {@code FailedPrecondition} if the namespace already exists.
+     */
     record CreateNamespace(Namespace namespace, String name, String desc, long atMillis)
             implements ConfigCommand {
         @Override
@@ -321,14 +340,15 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     }
 
     /**
-     * Changes name and description of a namespace. Fails: {@code NotFound}.
+     * Changes the name and the description of a namespace. Fails with {@code NotFound} if the
+     * namespace does not exist.
      *
-     * @param removed whether it is to be removed once it is empty
+     * @param removed whether the namespace is to be removed as soon as it is empty
      */
     record UpdateNamespace(
             Namespace namespace, String name, String desc, boolean removed, long atMillis)
             implements ConfigCommand {
-        /** Creates the update of a namespace that stays. */
+        /** Creates an update that does not mark the namespace for removal. */
         public UpdateNamespace(Namespace namespace, String name, String desc, long atMillis) {
             this(namespace, name, desc, false, atMillis);
         }
@@ -345,7 +365,8 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     }
 
     /**
-     * Removes a namespace, but not its services and configurations; succeeds when there is none.
+     * Removes a namespace, but not its services and configurations. The command also succeeds if
+     * the namespace does not exist.
      */
     record RemoveNamespace(Namespace namespace, long atMillis) implements ConfigCommand {
         @Override

@@ -10,27 +10,28 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Content of a configuration with its type and checksum.
+ * The content of a configuration, with its type and checksum.
  *
- * @param text text as published, or cipher text when {@code encryptedKey} is set
- * @param md5 md5 of the text in UTF-8, in lower-case hex; clients compare it
+ * @param text the text as it was published, which is cipher text if {@code encryptedKey} is set
+ * @param md5 the md5 of the UTF-8 text in lower-case hex, which clients use to detect changes
  * @param type text, json, xml, yaml, html, properties, toml or unset
- * @param encryptedKey encrypted data key of cipher text; empty for plain text
- * @param bytes memory taken
- * @param isReadable false for an encrypted content that this node cannot decrypt; never stored
+ * @param encryptedKey the encrypted data key for cipher text, or an empty string for plain text
+ * @param bytes the memory that the content uses
+ * @param isReadable false if the content is encrypted and this node cannot decrypt it. This flag is
+ *     never stored.
  */
 public record ConfigContent(
         String text, String md5, String type, String encryptedKey, long bytes, boolean isReadable) {
-    /** Md5 that clients send for a configuration that they do not have. */
+    /** The md5 that clients send for a configuration that they do not have. */
     public static final String NO_MD5 = "";
 
-    /** All types that Nacos knows. */
+    /** All content types that Nacos knows. */
     public static final List<String> TYPES =
             List.of("properties", "xml", "json", "text", "html", "yaml", "toml", "unset");
 
     private static final String DEFAULT_TYPE = "text";
 
-    /** Content whose memory size is computed. */
+    /** Creates a readable content and computes its memory size. */
     public ConfigContent(String text, String md5, String type, String encryptedKey) {
         this(
                 text,
@@ -41,37 +42,43 @@ public record ConfigContent(
                 true);
     }
 
-    /** Returns the text. Fails: {@code Unavailable}, thrown, so that no reader gets cipher text. */
+    /**
+     * Returns the text. Throws an {@code Unavailable} fault if this node cannot decrypt the
+     * content, so that no reader gets cipher text.
+     */
     @Override
     public String text() {
         return requireReadable().text;
     }
 
-    /** Returns this content. Fails: as {@link #text}. */
+    /** Returns this content. Throws an {@code Unavailable} fault if this node cannot decrypt it. */
     public ConfigContent requireReadable() {
         if (!isReadable) {
             throw FaultException.unavailable(
                     text,
-                    "add a missing key to the file that pharos.encryption.key-file names;"
-                            + " publish over a damaged text with curl or a client");
+                    "if a key is missing, add it to the file set in pharos.encryption.key-file; if"
+                            + " the stored text is damaged, publish the content again with curl or"
+                            + " a client");
         }
         return this;
     }
 
-    /** Returns the content with another text. */
+    /** Returns a copy with the given text and its md5. */
     public ConfigContent withText(String other) {
         return new ConfigContent(other, md5(other), type, encryptedKey);
     }
 
-    /** Returns the content as a node has it that cannot decrypt it. */
+    /**
+     * Returns a copy that is marked as unreadable. Reading its text throws a fault with the given
+     * cause.
+     */
     public ConfigContent unreadable(String cause) {
         return new ConfigContent(cause, md5, type, encryptedKey, bytes, false);
     }
 
     /**
-     * Content whose md5 is computed; unknown types become {@code text}.
-     *
-     * <p>Source: golden 20-config-v1-basic/pub-type-*.
+     * Creates a content and computes its md5. An unknown type becomes {@code text}, as in Nacos
+     * (see the golden test 20-config-v1-basic/pub-type-*).
      */
     public static ConfigContent of(String text, String type, String encryptedKey) {
         return new ConfigContent(
@@ -83,7 +90,7 @@ public record ConfigContent(
             byte[] digest = MessageDigest.getInstance("MD5").digest(text.getBytes(UTF_8));
             return HexFormat.of().formatHex(digest);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has MD5", e);
+            throw new IllegalStateException("this Java runtime does not provide MD5", e);
         }
     }
 }

@@ -12,11 +12,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * History of all configurations, with a row for each change. Bodies are not kept here: each is
- * returned once, for a store that keeps it until its row is removed.
+ * The history of all configurations, with one row for each change. This class does not keep the
+ * bodies of the rows. {@link #drain} returns each body once, and the caller stores the body until
+ * its row is removed.
  */
 final class ConfigHistory {
-    /** Maximum number of rows of one configuration; a further one replaces the oldest. */
+    /**
+     * The maximum number of rows per configuration. At this limit, a new row replaces the oldest
+     * row.
+     */
     static final int ROWS_MAX = 256;
 
     private final Map<ConfigKey, List<HistoryRow>> rows = new TreeMap<>();
@@ -32,12 +36,12 @@ final class ConfigHistory {
         return rows.getOrDefault(key, List.of());
     }
 
-    /** Returns the memory taken by the rows. Unit: bytes. */
+    /** Returns the memory that the rows use, in bytes. */
     long bytes() {
         return bytes;
     }
 
-    /** Returns the size of the stored bodies. Unit: bytes. */
+    /** Returns the total size of the stored bodies, in bytes. */
     long size() {
         return size;
     }
@@ -66,7 +70,7 @@ final class ConfigHistory {
         keep(row.key(), now, Math.min(now.size(), ROWS_MAX));
     }
 
-    /** Gives the rows of a configuration their new texts. */
+    /** Applies the replacement texts to the history rows of a configuration. */
     void replace(ConfigKey key, Replacements replacements) {
         rows.computeIfPresent(
                 key, (_, all) -> all.stream().map(row -> replace(row, replacements)).toList());
@@ -98,16 +102,20 @@ final class ConfigHistory {
         return rows.keySet();
     }
 
-    /** Returns all rows, those of one configuration newest first. */
+    /**
+     * Returns all rows, grouped by configuration. Within each configuration, the newest row comes
+     * first.
+     */
     List<HistoryRow> all() {
         return rows.values().stream().flatMap(List::stream).toList();
     }
 
     /**
-     * Replaces all rows by those of a snapshot, in the order of {@link #all}. Their bodies are
-     * already stored, so they are not reported as recorded.
+     * Replaces all rows with the rows of a snapshot. Their bodies are already stored, so {@link
+     * #drain} does not report these rows as added.
      *
-     * @param number number of the last row
+     * @param all the rows, in the order that {@link #all} returns
+     * @param number the number of the last row
      */
     void restore(List<HistoryRow> all, long number) {
         rows.clear();
@@ -122,7 +130,10 @@ final class ConfigHistory {
         return lastNumber;
     }
 
-    /** Returns the configurations that lost rows. */
+    /**
+     * Removes the rows that are older than {@code beforeMillis}, and keeps at most {@code keepMax}
+     * rows per configuration. Returns the configurations that lost rows.
+     */
     Set<ConfigKey> purge(long beforeMillis, int keepMax) {
         Set<ConfigKey> shorter = new TreeSet<>();
         for (ConfigKey key : List.copyOf(rows.keySet())) {
@@ -142,7 +153,8 @@ final class ConfigHistory {
     }
 
     /**
-     * Removes the oldest rows until both limits hold. Returns the configurations that lost rows.
+     * Removes the oldest rows until the history is within both limits. Returns the configurations
+     * that lost rows.
      */
     Set<ConfigKey> trim(long keepBytes, long keepSize) {
         Map<ConfigKey, Integer> tooOld = new TreeMap<>();
@@ -165,8 +177,8 @@ final class ConfigHistory {
     }
 
     /**
-     * Returns all rows, oldest first. Sorted on demand: an index would take as much memory as the
-     * rows.
+     * Returns all rows, oldest first. The rows are sorted on demand, because an index would use as
+     * much memory as the rows themselves.
      */
     private List<HistoryRow> byAge() {
         return rows.values().stream()
@@ -175,7 +187,7 @@ final class ConfigHistory {
                 .toList();
     }
 
-    /** Keeps the newest {@code kept} of these rows. */
+    /** Keeps the newest {@code kept} rows of a configuration, and removes the rest. */
     private void keep(ConfigKey key, List<HistoryRow> all, int kept) {
         for (HistoryRow gone : all.subList(kept, all.size())) {
             bytes -= gone.bytes();

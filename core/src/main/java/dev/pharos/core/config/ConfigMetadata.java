@@ -8,10 +8,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Metadata that is published with a configuration.
+ * The metadata that is published with a configuration.
  *
- * <p>Source: golden 20-config-v1-basic and 22-config-v1-search-history: a publish without a field
- * clears it, except {@code app} and {@code tags}, which keep their value.
+ * <p>If a publish omits a field, that field is cleared. Only {@code app} and {@code tags} keep
+ * their previous values. Nacos does the same (see the golden test 20-config-v1-basic and
+ * 22-config-v1-search-history).
  */
 public record ConfigMetadata(
         Optional<String> app,
@@ -35,7 +36,7 @@ public record ConfigMetadata(
         tags = tags.map(List::copyOf);
     }
 
-    /** Returns the memory taken. Unit: bytes. */
+    /** Returns the memory that the metadata uses, in bytes. */
     public long bytes() {
         long sum = bytes(app) + bytes(desc) + bytes(use) + bytes(effect) + bytes(schema);
         for (String tag : tags.orElse(List.of())) {
@@ -48,14 +49,20 @@ public record ConfigMetadata(
         return text.isPresent() ? MemorySize.of(text.get()) : 0;
     }
 
-    /** Returns this without the schema, the only large field, unless the schema is short. */
+    /**
+     * Returns this metadata without its schema if the schema is long. The schema is the only field
+     * that can be large.
+     */
     public ConfigMetadata withoutLargeSchema() {
         return schema.filter(text -> text.length() > SCHEMA_BRIEF_MAX).isEmpty()
                 ? this
                 : new ConfigMetadata(app, tags, desc, use, effect, Optional.empty());
     }
 
-    /** Returns this without its empty fields, which a database cannot tell from absent ones. */
+    /**
+     * Returns a copy without the empty fields, because a database does not distinguish empty fields
+     * from missing fields.
+     */
     public ConfigMetadata withoutEmpty() {
         Predicate<String> isGiven = text -> !text.isEmpty();
         return new ConfigMetadata(
@@ -68,8 +75,8 @@ public record ConfigMetadata(
     }
 
     /**
-     * Returns a digest of this metadata and a type. It ignores empty fields and repeated tags,
-     * which a database does not store.
+     * Returns a digest of this metadata and the given type. The digest ignores empty fields and
+     * duplicate tags, because a database does not store them.
      */
     String digest(String type) {
         List<String> fields = new ArrayList<>(List.of(type));
@@ -81,7 +88,10 @@ public record ConfigMetadata(
                         .collect(Collectors.joining()));
     }
 
-    /** Returns the metadata after a publish of this over {@code before}. */
+    /**
+     * Returns the metadata to store for a publish. If this metadata has no {@code app} or {@code
+     * tags}, they are taken from {@code before}.
+     */
     public ConfigMetadata mergedOver(ConfigMetadata before) {
         return new ConfigMetadata(
                 app.or(before::app), tags.or(before::tags), desc, use, effect, schema);

@@ -9,7 +9,7 @@ public sealed interface ConfigOutcome extends Outcome {
     /**
      * The command was applied.
      *
-     * @param revision counter of changes in the state, not an index of the log
+     * @param revision the value of the state's change counter, which is not a log index
      */
     record Done(long revision) implements ConfigOutcome {}
 

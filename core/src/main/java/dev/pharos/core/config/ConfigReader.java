@@ -3,15 +3,16 @@ package dev.pharos.core.config;
 import java.util.Optional;
 
 /**
- * Attributes of a reader that gray rules match.
+ * The attributes of a client that reads a configuration. Gray release rules are matched against
+ * these attributes.
  *
- * @param ip address that the reader or a proxy reports
- * @param tag tag of the reader
- * @param requiresTag whether only the version of its tag will do, without a fallback to the formal
- *     one
+ * @param ip the IP address that the client or a proxy reports
+ * @param tag the tag that the client sent
+ * @param requiresTag whether the client accepts only the version with its tag, and does not fall
+ *     back to the formal version
  */
 public record ConfigReader(String ip, Optional<String> tag, boolean requiresTag) {
-    /** A reader without a tag. */
+    /** Returns a reader with the given IP address and no tag. */
     public static ConfigReader at(String ip) {
         return new ConfigReader(ip, Optional.empty(), false);
     }

@@ -30,11 +30,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * State of all configurations, their history and the namespaces. A state machine with a single
- * writer applies committed commands to it, then publishes the configurations that they changed.
+ * The state of all configurations, their history and the namespaces. A state machine with a single
+ * writer applies committed commands to it, and then publishes the changed configurations.
  *
- * <p>Limit: {@value ConfigHistory#ROWS_MAX} history rows of each configuration; {@link
- * PurgeHistory} and {@link TrimHistory} keep fewer.
+ * <p>The state keeps at most {@value ConfigHistory#ROWS_MAX} history rows per configuration. {@link
+ * PurgeHistory} and {@link TrimHistory} can reduce that number.
  */
 public final class ConfigState {
     private final MemoryTotal total = new MemoryTotal();
@@ -52,10 +52,10 @@ public final class ConfigState {
     private PublicationReceipt receipt = PublicationReceipt.NONE;
 
     /**
-     * Complete state at one moment, as a snapshot stores it.
+     * The complete state, as a snapshot stores it.
      *
-     * @param history rows of each configuration newest first, configurations in key order, without
-     *     their bodies
+     * @param history the history rows without their bodies, sorted by configuration key and then
+     *     newest first
      */
     public record Snapshot(
             Counters counters,
@@ -65,7 +65,7 @@ public final class ConfigState {
             SortedMap<Capacity.Scope, Capacity> capacities,
             PublicationReceipt receipt) {
 
-        /** Creates a snapshot in which no request has been published. */
+        /** Creates a snapshot in which no change request has been published. */
         public Snapshot(
                 Counters counters,
                 List<ConfigView> views,
@@ -76,11 +76,11 @@ public final class ConfigState {
         }
 
         /**
-         * Counters that only rise, so that no value is used twice.
+         * Counters that only increase, so that no value is used twice.
          *
-         * @param revision number of changes
-         * @param id last id of a configuration or gray release
-         * @param row last number of a history row
+         * @param revision the number of changes so far
+         * @param id the last id given to a configuration or gray release
+         * @param row the number of the last history row
          */
         public record Counters(long revision, long id, long row) {}
 
@@ -93,11 +93,13 @@ public final class ConfigState {
     }
 
     /**
-     * Changes of the history. A row may be in both lists when it was added and removed in between.
+     * The changes to the history during a batch of commands. A row is in both lists if the same
+     * batch added and removed it.
      *
-     * @param added new rows, oldest first, with their bodies, which this state does not keep
-     * @param removed removed rows
-     * @param replaced new texts for the bodies of rows, by their numbers
+     * @param added the new rows, oldest first, with their bodies. This state does not keep the
+     *     bodies.
+     * @param removed the removed rows
+     * @param replaced the new texts for the bodies of existing rows, by row number
      */
     public record HistoryChange(
             List<HistoryRow.RowWithBody> added,
@@ -143,7 +145,7 @@ public final class ConfigState {
         };
     }
 
-    /** Applies a command with the numbers and the time that its log has assigned. */
+    /** Applies a command, using the numbers and the time that the database has assigned to it. */
     public ConfigOutcome apply(ConfigCommand command, CommitStamp stamp) {
         revision = stamp.revision() - 1;
         lastId = stamp.id() - 1;
@@ -161,7 +163,7 @@ public final class ConfigState {
                 receipt);
     }
 
-    /** Replaces the state by a snapshot; all configurations, old and new, count as changed. */
+    /** Replaces the state with a snapshot. All old and new configurations are marked as changed. */
     public void restore(Snapshot snapshot) {
         changed.addAll(views.keySet());
         changed.addAll(configHistory.keys());
@@ -181,7 +183,7 @@ public final class ConfigState {
         changed.addAll(configHistory.keys());
     }
 
-    /** Lets a configuration count as changed. */
+    /** Marks a configuration as changed, so that {@link #drainChanged} returns it. */
     public void markChanged(ConfigKey key) {
         changed.add(key);
     }
@@ -194,14 +196,16 @@ public final class ConfigState {
     }
 
     /**
-     * Returns the changes of the history since the last call. Only this call returns the bodies.
+     * Returns the changes to the history since the last call. This is the only way to get the
+     * bodies of new rows.
      */
     public HistoryChange drainHistoryChange() {
         return configHistory.drain();
     }
 
     /**
-     * Returns the current state of a configuration; absent when it has no version, gray or formal.
+     * Returns the current state of a configuration, or empty if it has neither a formal version nor
+     * a gray release.
      */
     public Optional<ConfigView> view(ConfigKey key) {
         return Optional.ofNullable(views.get(key));
@@ -212,27 +216,30 @@ public final class ConfigState {
         return configHistory.of(key);
     }
 
-    /** Returns the memory taken by everything except the history. Unit: bytes. */
+    /** Returns the memory that the state uses without the history, in bytes. */
     public long bytes() {
         return total.bytes();
     }
 
-    /** Returns the memory taken by the history rows. Unit: bytes. */
+    /** Returns the memory that the history rows use, in bytes. */
     public long historyBytes() {
         return configHistory.bytes();
     }
 
-    /** Returns the revision of the newest change; 0 before the first. */
+    /** Returns the revision of the newest change, or 0 if nothing has changed yet. */
     public long revision() {
         return revision;
     }
 
-    /** Returns the size of the history bodies, which are stored outside this state. Unit: bytes. */
+    /**
+     * Returns the total size of the history bodies, in bytes. The bodies are stored outside this
+     * state.
+     */
     public long historySize() {
         return configHistory.size();
     }
 
-    /** Returns the namespaces that were created explicitly, by id. */
+    /** Returns the namespaces that were created explicitly, sorted by id. */
     public List<NamespaceDefinition> namespaces() {
         return List.copyOf(namespaces.values());
     }
@@ -242,7 +249,7 @@ public final class ConfigState {
         return capacities;
     }
 
-    /** Returns why a change set cannot be applied now; empty if it can. */
+    /** Returns the reason why a change set cannot be applied now, or empty if it can be applied. */
     public Optional<Fault> refusal(ChangeSet set) {
         if (set.publication() != 0 && set.publication() <= receipt.number()) {
             return Optional.of(
@@ -310,7 +317,7 @@ public final class ConfigState {
 
     private ConfigOutcome cancel(long publication) {
         if (receipt.equals(new PublicationReceipt(publication, true))) {
-            return refused(ofPublication(publication, "it has been applied"));
+            return refused(ofPublication(publication, "it has already been applied"));
         }
         if (publication > receipt.number()) {
             receipt = new PublicationReceipt(publication, false);

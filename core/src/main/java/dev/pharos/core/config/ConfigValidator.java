@@ -9,10 +9,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Validates names, sizes and metadata of configurations, equally for all APIs.
+ * Validates the names, sizes and metadata of configurations in the same way for all APIs.
  *
- * <p>Source: Nacos 2.5.1 (golden 24-config-v1-bad-input), except for names: those follow 1.1.3 and
- * the Java clients, which accept more than 2.5.1.
+ * <p>The rules follow Nacos 2.5.1 (see the golden test 24-config-v1-bad-input). Names are the
+ * exception. They follow Nacos 1.1.3 and the Java clients, which accept more names than Nacos
+ * 2.5.1.
  */
 public final class ConfigValidator {
     private static final int DATA_ID_MAX = 256;
@@ -28,7 +29,11 @@ public final class ConfigValidator {
 
     private final int contentMaxBytes;
 
-    /** Unit: {@code contentMaxBytes} in bytes of UTF-8. */
+    /**
+     * Creates a validator.
+     *
+     * @param contentMaxBytes the maximum size of a content, in bytes of UTF-8
+     */
     public ConfigValidator(int contentMaxBytes) {
         this.contentMaxBytes = contentMaxBytes;
     }
@@ -43,23 +48,23 @@ public final class ConfigValidator {
                 .or(() -> tenant(key.namespace()));
     }
 
-    public Optional<Fault> capacity(Capacity.Scope subject) {
-        return switch (subject.kind()) {
-            case NAMESPACE -> tenant(new Namespace(subject.name()));
+    public Optional<Fault> capacity(Capacity.Scope scope) {
+        return switch (scope.kind()) {
+            case NAMESPACE -> tenant(new Namespace(scope.name()));
             case GROUP ->
-                    subject.name().isEmpty()
+                    scope.name().isEmpty()
                             ? Optional.empty()
-                            : name("group", subject.name(), GROUP_MAX, AllowedCharacters.LETTERS);
+                            : name("group", scope.name(), GROUP_MAX, AllowedCharacters.LETTERS);
         };
     }
 
     public Optional<Fault> content(String text) {
         return text.isBlank()
-                ? Optional.of(new Fault.Invalid("content", text, "something to publish"))
+                ? Optional.of(new Fault.Invalid("content", text, "a text that is not blank"))
                 : contentSize(text);
     }
 
-    /** Checks a content that may be blank. */
+    /** Checks only the size of a content, so a blank content is accepted. */
     public Optional<Fault> contentSize(String text) {
         long bytes = MemorySize.utf8(text);
         return bytes <= contentMaxBytes
@@ -68,8 +73,8 @@ public final class ConfigValidator {
     }
 
     /**
-     * Checks that a configuration may get a version with this rule. Existing gray releases can
-     * always be changed. Source: the limit of Nacos 2.5.
+     * Checks that a new gray release would not exceed the limit per configuration, which is the
+     * same as in Nacos 2.5. An existing gray release can always be changed.
      */
     public Optional<Fault> grayLimit(ConfigView config, GrayRelease.Rule rule) {
         int grays = config.grays().size();

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Immutable view of a configuration and its gray releases at one moment.
+ * An immutable view of a configuration and its gray releases.
  *
- * @param formal version without a gray rule; absent when only gray releases exist
- * @param grays gray releases by priority, highest first
- * @param revision revision of the last change
+ * @param formal the version that has no gray rule, or empty if only gray releases exist
+ * @param grays the gray releases, highest priority first
+ * @param revision the revision of the last change
  */
 public record ConfigView(
         ConfigKey key, Optional<Configuration> formal, List<GrayRelease> grays, long revision) {
@@ -25,14 +25,16 @@ public record ConfigView(
     }
 
     /**
-     * Version of a configuration that was selected for a reader.
+     * The version of a configuration that was selected for a reader.
      *
-     * @param gray the gray release that matched; absent: the formal version
+     * @param gray the gray release that matched, or empty if the formal version was selected
      */
     public record SelectedVersion(
             ConfigContent content, Optional<GrayRelease> gray, long modifiedMillis) {}
 
-    /** Selects the version for a reader; absent when no version applies. */
+    /**
+     * Selects the version that a reader gets. Returns empty if no version applies to the reader.
+     */
     public Optional<SelectedVersion> select(ConfigReader reader) {
         for (GrayRelease gray : grays) {
             if (gray.rule().matches(reader)) {
@@ -51,7 +53,8 @@ public record ConfigView(
     }
 
     /**
-     * Returns the md5 of the version for a reader; {@link ConfigContent#NO_MD5} when none applies.
+     * Returns the md5 of the version that a reader gets, or {@link ConfigContent#NO_MD5} if no
+     * version applies to the reader.
      */
     public String md5(ConfigReader reader) {
         return select(reader)
@@ -64,7 +67,7 @@ public record ConfigView(
         return versions().equals(before.versions());
     }
 
-    /** Returns rule and md5 of all versions. */
+    /** Returns the rule and the md5 of each version. */
     private List<String> versions() {
         List<String> all = new ArrayList<>();
         all.add(formal.map(found -> found.content().md5()).orElse(""));
@@ -72,7 +75,7 @@ public record ConfigView(
         return all;
     }
 
-    /** Returns the memory taken, without the key. Unit: bytes. */
+    /** Returns the memory that this view uses without its key, in bytes. */
     long bytes() {
         long sum = formal.isPresent() ? formal.get().bytes() : 0;
         for (GrayRelease gray : grays) {
@@ -89,7 +92,9 @@ public record ConfigView(
                 .toList();
     }
 
-    /** Returns the view with another form of its contents. */
+    /**
+     * Returns a copy in which the mapping, such as decryption, has been applied to every content.
+     */
     public ConfigView map(ContentMapping mapping) {
         return new ConfigView(
                 key,

@@ -4,11 +4,12 @@ import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ConfigKey;
 
 /**
- * Formal version of a configuration: the one that readers get unless a gray release matches.
+ * The formal version of a configuration. Readers get this version unless a gray release matches
+ * them.
  *
- * @param id unique number that stays the same until the configuration is removed
- * @param created author and time of the first publish
- * @param modified author and time of the last publish
+ * @param id a unique number that stays the same until the configuration is removed
+ * @param created the author and time of the first publish
+ * @param modified the author and time of the last publish
  */
 public record Configuration(
         ConfigKey key,
@@ -22,7 +23,7 @@ public record Configuration(
         return new Configuration(key, id, other, metadata, created, modified);
     }
 
-    /** Returns the memory taken. Unit: bytes. */
+    /** Returns the memory that this version uses, in bytes. */
     public long bytes() {
         return 2 * MemorySize.NODE
                 + content.bytes()
@@ -32,7 +33,8 @@ public record Configuration(
     }
 
     /**
-     * Author and time of a change. Unit: milliseconds since 1970, by the clock of the writing node.
+     * The author and time of a change. The time is in milliseconds since 1970, by the clock of the
+     * node that made the change.
      */
     public record AuditStamp(Author author, long atMillis) {}
 }

@@ -2,9 +2,9 @@ package dev.pharos.core.config;
 
 import dev.pharos.core.model.ConfigKey;
 
-/** Gives contents another form, as encryption and decryption do. */
+/** Converts contents, for example by encrypting or decrypting them. */
 @FunctionalInterface
 public interface ContentMapping {
-    /** Returns the other form; the same content if it has none. */
+    /** Returns the converted content, or the same content if it needs no conversion. */
     ConfigContent apply(ConfigKey key, ConfigContent content);
 }

@@ -7,9 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Gray release of a configuration, for the readers that its rule selects.
+ * A gray release of a configuration. Only the readers that match its rule get its content.
  *
- * @param app application that was published with it; empty for none
+ * @param app the application name that was published with the release, or an empty string
  */
 public record GrayRelease(
         Rule rule,
@@ -19,7 +19,7 @@ public record GrayRelease(
         Configuration.AuditStamp created,
         Configuration.AuditStamp modified) {
 
-    /** Returns the memory taken. Unit: bytes. */
+    /** Returns the memory that this object uses, in bytes. */
     public long bytes() {
         return 2 * MemorySize.NODE
                 + rule.bytes()
@@ -35,24 +35,29 @@ public record GrayRelease(
 
     /** Rule that selects the readers of a gray release. */
     public sealed interface Rule {
-        /** Returns the name of the version, unique within its configuration. */
+        /** Returns the name of the gray release, which is unique within its configuration. */
         String name();
 
-        /** Returns the priority; of several rules that match a reader, the highest applies. */
+        /**
+         * Returns the priority. If several rules match a reader, the rule with the highest priority
+         * applies.
+         */
         int priority();
 
         boolean matches(ConfigReader reader);
 
-        /** Returns the memory taken. Unit: bytes. */
+        /** Returns the memory that this object uses, in bytes. */
         long bytes();
     }
 
     /**
-     * Rule by address. Source: Nacos 2.5.1, rule type {@code beta}: addresses are compared as text.
-     * An entry such as {@code 25%} selects that share of all addresses; Nacos and earlier releases
-     * take it for an address that nobody has.
+     * A rule that selects readers by IP address. Addresses are compared as text, as in the rule
+     * type {@code beta} of Nacos 2.5.1.
      *
-     * @param ips addresses, separated by commas
+     * <p>An entry such as {@code 25%} selects that percentage of all addresses. Nacos and earlier
+     * Pharos releases treat such an entry as an address that matches no reader.
+     *
+     * @param ips the addresses, separated by commas
      */
     public record AddressRule(String ips) implements Rule {
         public static final String NAME = "beta";
@@ -60,7 +65,7 @@ public record GrayRelease(
         private static final Pattern PERCENTAGE =
                 Pattern.compile("(?<![^,])(100|[1-9][0-9]?)%(?![^,])");
 
-        /** Drops the blanks that people type between addresses. */
+        /** Removes white space between the addresses. */
         public AddressRule {
             ips = String.join(",", CommaList.parse(ips.replaceAll("\\s", ",")));
         }
@@ -82,7 +87,8 @@ public record GrayRelease(
         }
 
         /**
-         * Returns the share of all addresses that it selects besides those it names; 0 for none.
+         * Returns the percentage of all addresses that this rule selects in addition to the listed
+         * addresses, or 0 if the rule has no percentage.
          */
         public int percent() {
             if (ips.indexOf('%') < 0) {
@@ -93,9 +99,10 @@ public record GrayRelease(
         }
 
         /**
-         * Returns a number below 100 that depends on the address alone. So a larger share includes
-         * a smaller one, and configurations that change together reach the same clients. The
-         * multiplications (the last step of MurmurHash3) spread neighbouring addresses.
+         * Maps an address to a number from 0 to 99. The number depends only on the address. So a
+         * larger percentage includes all clients of a smaller percentage, and configurations that
+         * are released together reach the same clients. The multiplications are the last step of
+         * MurmurHash3, and spread neighbouring addresses evenly.
          */
         private static int rank(String ip) {
             int hash = ip.hashCode();
@@ -110,11 +117,14 @@ public record GrayRelease(
         }
     }
 
-    /** Rule by the tag of a reader. Source: Nacos 2.5.1, rule type {@code tag}. */
+    /** A rule that selects readers by their tag, like the rule type {@code tag} of Nacos 2.5.1. */
     public record TagRule(String tag) implements Rule {
         private static final String PREFIX = "tag_";
 
-        /** Returns the version name for {@code tag}, which may already be such a name. */
+        /**
+         * Returns the name of the gray release for a tag. If {@code tag} already has the prefix of
+         * such a name, it is returned unchanged.
+         */
         public static String nameOf(String tag) {
             return tag.startsWith(PREFIX) ? tag : PREFIX + tag;
         }

@@ -5,17 +5,18 @@ import dev.pharos.core.model.ConfigKey;
 import java.util.Optional;
 
 /**
- * Row of the history: one change of a configuration, without its {@link Body}, which is stored
+ * A row of the history, which describes one change of a configuration. Its {@link Body} is stored
  * separately.
  *
- * @param number rises with each row, over all configurations
- * @param md5 md5 of the content in the body
- * @param type type of that content
- * @param size size of the body; unit: bytes, see {@link Body#size}
- * @param metadata metadata of that content, without a large schema
- * @param gray rule of the gray release that was changed; absent: the formal version
- * @param published author and time of the publish of that content
- * @param changed author and time of this change
+ * @param number the sequence number of the row, counted across all configurations
+ * @param md5 the md5 of the content in the body
+ * @param type the type of that content
+ * @param size the size of the body in bytes, as computed by {@link Body#size}
+ * @param metadata the metadata of that content, without the schema if the schema is large
+ * @param gray the rule of the gray release that was changed, or empty if the formal version was
+ *     changed
+ * @param published the author and time of the publish that stored that content
+ * @param changed the author and time of this change
  */
 public record HistoryRow(
         long number,
@@ -29,7 +30,7 @@ public record HistoryRow(
         Configuration.AuditStamp published,
         Configuration.AuditStamp changed) {
 
-    /** Kind of change. */
+    /** The kind of change that a row records. */
     public enum Operation {
         INSERT("I"),
         UPDATE("U"),
@@ -41,18 +42,18 @@ public record HistoryRow(
             this.letter = letter;
         }
 
-        /** Returns the letter that stands for it on the wire. */
+        /** Returns the letter that represents this operation in the API. */
         public String letter() {
             return letter;
         }
     }
 
     /**
-     * Content and metadata that a row refers to.
+     * The content and metadata of a history row.
      *
-     * @param content the inserted content, the content before an update, or the deleted content: a
-     *     rollback restores it
-     * @param metadata metadata of that content
+     * @param content the content that a rollback restores. This is the new content for an insert,
+     *     and the previous content for an update or a delete.
+     * @param metadata the metadata of that content
      */
     public record Body(ConfigKey key, ConfigContent content, ConfigMetadata metadata) {
         private static final long OVERHEAD_BYTES = 128;
@@ -62,8 +63,8 @@ public record HistoryRow(
         }
 
         /**
-         * Returns the approximate size on disk. Unit: bytes; equal on all nodes, so that they trim
-         * alike.
+         * Returns the approximate size on disk, in bytes. All nodes compute the same value, so they
+         * trim the same rows from the history.
          */
         public long size() {
             return OVERHEAD_BYTES
@@ -73,16 +74,19 @@ public record HistoryRow(
         }
     }
 
-    /** Returns the row for another form of its content. */
+    /** Returns a copy with another md5. Used when the stored content is encrypted or decrypted. */
     public HistoryRow withMd5(String other) {
         return new HistoryRow(
                 number, key, operation, other, type, size, metadata, gray, published, changed);
     }
 
-    /** A row and its body. */
+    /** A history row together with its body. */
     public record RowWithBody(HistoryRow row, Body body) {}
 
-    /** Returns the memory taken, without values shared with the previous row. Unit: bytes. */
+    /**
+     * Returns the memory that this row uses, in bytes. Values that are shared with the previous row
+     * are not counted.
+     */
     long bytes() {
         return 2 * MemorySize.NODE
                 + MemorySize.of(md5)
@@ -92,7 +96,8 @@ public record HistoryRow(
     }
 
     /**
-     * Returns an equal row that shares equal values with an older one of the same configuration.
+     * Returns an equal row that reuses the equal objects of an older row of the same configuration.
+     * This saves memory.
      */
     HistoryRow sharingValuesOf(HistoryRow older) {
         return new HistoryRow(

@@ -4,7 +4,7 @@ import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.Namespace;
 
 /**
- * Namespace that was created explicitly. Unit: milliseconds since 1970.
+ * A namespace that was created explicitly. Times are in milliseconds since 1970.
  *
  * @param removed whether its removal was requested while it still had configurations or services
  */
@@ -15,7 +15,7 @@ public record NamespaceDefinition(
         boolean removed,
         long createdMillis,
         long modifiedMillis) {
-    /** Creates the definition of a namespace that stays. */
+    /** Creates the definition of a namespace that is not marked for removal. */
     public NamespaceDefinition(
             Namespace namespace,
             String name,
@@ -42,19 +42,20 @@ public record NamespaceDefinition(
     }
 
     /**
-     * Returns the time of the last change, inverted and so negative if the namespace is removed.
-     * The stored formats have no other place for that, and earlier releases read it as a change.
+     * Returns the time of the last change in its stored form. If the namespace is marked for
+     * removal, the bits are inverted, so the value is negative. The stored formats have no other
+     * field for this mark. Earlier releases read such a value as an ordinary update.
      */
     public long flaggedMillis() {
         return flaggedMillis(removed, modifiedMillis);
     }
 
-    /** Returns the time of a change, inverted if it removes the namespace. */
+    /** Returns the stored form of a time. Its bits are inverted if {@code removed} is true. */
     public static long flaggedMillis(boolean removed, long millis) {
         return removed ? ~millis : millis;
     }
 
-    /** Returns the time of a change from its stored form. */
+    /** Converts the stored form of a time back to milliseconds since 1970. */
     public static long changedMillis(long flaggedMillis) {
         return flaggedMillis < 0 ? ~flaggedMillis : flaggedMillis;
     }

@@ -1,9 +1,10 @@
 package dev.pharos.core.config;
 
 /**
- * Last publication of a change request that the store of configurations has applied or cancelled.
- * It changes together with the configurations, so it tells after a crash whether they were
- * published. One is enough, since requests are published one at a time.
+ * Records the last publication of a change request that the configuration store has applied or
+ * cancelled. The receipt is written atomically with the configurations, so after a crash it shows
+ * whether they were published. A single receipt is enough, because change requests are published
+ * one at a time.
  */
 public record PublicationReceipt(long number, boolean isApplied) {
 

@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * New stored texts for some contents. They name a content by its md5, so they find it also if it
- * has gone to the history meanwhile, and do nothing if they are repeated.
+ * A list of new texts for stored contents, such as their encrypted form. Each replacement
+ * identifies its content by md5. So it still finds a content that has since moved to the history,
+ * and applying it twice has no further effect.
  */
 public record Replacements(List<Replacement> all) implements ContentMapping {
-    /** New text for each version of a configuration that has this md5. */
+    /** The new text for every version of a configuration that has the given md5. */
     public record Replacement(ConfigKey key, String md5, String text) {}
 
     public Replacements {
@@ -21,7 +22,7 @@ public record Replacements(List<Replacement> all) implements ContentMapping {
         return all.stream().map(Replacement::key).distinct().toList();
     }
 
-    /** Returns the new text of a content, if it gets one. */
+    /** Returns the new text for a content, or empty if the content is not replaced. */
     public Optional<String> find(ConfigKey key, String md5) {
         return all.stream()
                 .filter(one -> one.md5().equals(md5) && one.key().equals(key))
@@ -34,7 +35,7 @@ public record Replacements(List<Replacement> all) implements ContentMapping {
         return find(key, content.md5()).map(content::withText).orElse(content);
     }
 
-    /** Returns the memory taken. Unit: bytes. */
+    /** Returns the memory that the new texts use, in bytes. */
     public long bytes() {
         return all.stream().mapToLong(one -> MemorySize.of(one.text())).sum();
     }

@@ -3,23 +3,27 @@ package dev.pharos.core.config;
 import dev.pharos.core.model.ConfigKey;
 
 /**
- * First place at which a text does not parse.
+ * The first syntax error in a text.
  *
- * @param format such as {@code YAML}
- * @param line counted from 1, like {@code column}
+ * @param format the name of the format, such as {@code YAML}
+ * @param line the line number, starting at 1
+ * @param column the column number, starting at 1
  */
 public record SyntaxProblem(String format, int line, int column, String reason) {
 
     private static final int REASON_MAX = 200;
 
-    /** Shortens the reason, which may quote the text. */
+    /** Truncates a long reason, because the reason may quote the text. */
     public SyntaxProblem {
         if (reason.codePointCount(0, reason.length()) > REASON_MAX) {
             reason = reason.substring(0, reason.offsetByCodePoints(0, REASON_MAX - 1)) + "…";
         }
     }
 
-    /** Returns what completes a sentence that begins with the name of the text. */
+    /**
+     * Returns a phrase such as "is not valid YAML at line 1, column 2". The caller puts the name of
+     * the text before it.
+     */
     public String place() {
         return "is not valid " + format + " at line " + line + ", column " + column;
     }
@@ -35,7 +39,8 @@ public record SyntaxProblem(String format, int line, int column, String reason) 
      */
     public SyntaxProblem shownFor(ConfigKey key) {
         return key.isCipher()
-                ? new SyntaxProblem(format, line, column, "details of a secret are left out")
+                ? new SyntaxProblem(
+                        format, line, column, "details are hidden because the content is secret")
                 : this;
     }
 }

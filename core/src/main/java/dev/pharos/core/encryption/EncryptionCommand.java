@@ -9,9 +9,15 @@ import dev.pharos.core.command.Right;
 import dev.pharos.core.model.Fault;
 import java.util.Optional;
 
-/** Step of a conversion. One that names a round has no effect in another. */
+/**
+ * A step in encrypting or decrypting the stored contents. A command with a round number has no
+ * effect unless that round is the current round.
+ */
 public sealed interface EncryptionCommand extends Command<EncryptionCommand.Done> {
-    /** Result of every command: the round after it. */
+    /**
+     * The result of every encryption command. It holds the round number after the command was
+     * applied.
+     */
     record Done(long round) implements Outcome {
         @Override
         public Optional<Fault> refusal() {
@@ -19,7 +25,7 @@ public sealed interface EncryptionCommand extends Command<EncryptionCommand.Done
         }
     }
 
-    /** Asks all nodes for their keys. */
+    /** Starts a new round, in which every node reports the ids of its keys. */
     record Survey() implements EncryptionCommand {
         @Override
         public Declaration declaration() {
@@ -28,8 +34,8 @@ public sealed interface EncryptionCommand extends Command<EncryptionCommand.Done
     }
 
     /**
-     * Stores new contents with a key, or in clear if that is empty, and begins to convert the
-     * others.
+     * Sets the key for new contents, and starts to convert the existing contents. An empty key id
+     * means that contents are stored unencrypted.
      */
     record Begin(String key) implements EncryptionCommand {
         @Override
@@ -39,7 +45,7 @@ public sealed interface EncryptionCommand extends Command<EncryptionCommand.Done
         }
     }
 
-    /** Tells that a node has done its part of a round. */
+    /** Reports that a node has finished its work for a round. */
     record Report(long round, EncryptionView.NodeKeys keys) implements EncryptionCommand {
         @Override
         public Declaration declaration() {
@@ -47,7 +53,7 @@ public sealed interface EncryptionCommand extends Command<EncryptionCommand.Done
         }
     }
 
-    /** Goes to another phase, or notes trouble in this one. */
+    /** Moves the conversion to another phase, or records a problem in the current phase. */
     record Advance(long round, EncryptionView.Phase phase, String trouble)
             implements EncryptionCommand {
         @Override

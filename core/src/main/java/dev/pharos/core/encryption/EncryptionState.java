@@ -9,7 +9,7 @@ import dev.pharos.core.encryption.EncryptionView.NodeKeys;
 import dev.pharos.core.encryption.EncryptionView.Phase;
 import java.util.stream.Stream;
 
-/** State machine of the encryption. */
+/** The state machine that tracks the encryption of stored contents. */
 public final class EncryptionState implements Subject.State<EncryptionCommand, EncryptionView> {
     public static final Subject<EncryptionCommand, EncryptionView> SUBJECT =
             new Subject<>("encryption", EncryptionCommand.class, EncryptionState::new);

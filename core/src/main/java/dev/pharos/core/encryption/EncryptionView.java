@@ -5,29 +5,30 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * State of the encryption.
+ * An immutable view of the encryption state.
  *
- * @param round rises whenever all nodes have to report again
- * @param key id of the key for new contents; empty while they are stored in clear
- * @param trouble why the conversion is held up, or what it has left out; empty if nothing
- * @param reports of the nodes, in this round
+ * @param round a counter that increases whenever all nodes must report again
+ * @param key the id of the key for new contents, or an empty string if they are stored unencrypted
+ * @param trouble the reason why the conversion is blocked or has skipped contents, or an empty
+ *     string
+ * @param reports the reports that nodes have sent in this round
  */
 public record EncryptionView(
         long round, Phase phase, String key, String trouble, List<NodeKeys> reports) {
     public static final EncryptionView UNUSED =
             new EncryptionView(0, Phase.UNUSED, "", "", List.of());
 
-    /** Phase of the last conversion. Stored by name. */
+    /** The phase of the latest conversion. Phases are stored by name, so do not rename them. */
     public enum Phase {
         UNUSED,
-        /** The leader converts the stored contents. */
+        /** The leader encrypts or decrypts the stored contents. */
         CONVERTING,
-        /** Each node erases the former form from its files. */
+        /** Each node erases the unconverted contents from its files. */
         ERASING,
         DONE
     }
 
-    /** Ids of the keys that a node has. */
+    /** The ids of the encryption keys that a node has. */
     public record NodeKeys(NodeId node, List<String> keys) {
         public NodeKeys {
             keys = List.copyOf(keys);

@@ -1,5 +1,6 @@
 /**
- * Whether contents are stored encrypted, and how far their conversion has come. It holds no key.
+ * Tracks whether contents are stored encrypted, and the progress of their conversion. This state
+ * contains key ids, but never a key.
  */
 @NullMarked
 package dev.pharos.core.encryption;

@@ -1,24 +1,26 @@
 package dev.pharos.core.lock;
 
 /**
- * Sender of a request for a lock.
+ * The sender of a lock request.
  *
- * @param owner the name that the client gives itself; empty for clients up to 3.2, which are known
- *     only by their connection
+ * @param owner the name that the client gives itself. It is empty for clients up to version 3.2,
+ *     which are identified only by their connection.
  */
 public record Claimant(String owner, Session session) {
     /**
-     * Requests of one connection, up to the first whose outcome the client may not have learned.
-     * Requests have no ids, so only within a session is a request known to be neither repeated nor
-     * late.
+     * A sequence of requests on one connection. A session ends when the client may have missed the
+     * response to a request.
      *
-     * @param connection a random number
-     * @param epoch counts the sessions of the connection
-     * @param since the last number of a lease that the node knew when the session began
+     * <p>Lock requests have no ids. So the node can only be sure within one session that a request
+     * is neither a retry nor a late arrival.
+     *
+     * @param connection a random number that identifies the connection
+     * @param epoch the sequence number of the session within its connection
+     * @param since the highest lease number that the node knew when the session began
      */
     public record Session(long connection, long epoch, long since) {}
 
-    /** Returns whether both are the same owner, in whatever session. */
+    /** Returns whether both claimants are the same owner, even if their sessions differ. */
     boolean isSameOwner(Claimant other) {
         return owner.equals(other.owner)
                 && (!owner.isEmpty() || session.connection == other.session.connection);

@@ -1,21 +1,24 @@
 package dev.pharos.core.lock;
 
 /**
- * Hold of a lock by one owner.
+ * The right of one owner to hold a lock for a limited time.
  *
- * @param holder the owner, in the session of its last request
+ * @param holder the owner, with the session of its last request
  * @param millis the longest duration that the holder has asked for
- * @param acquired the number of its last acquisition
- * @param count acquisitions that the holder has not released
+ * @param acquired the lease number of the holder's last acquisition
+ * @param count the number of acquisitions that the holder has not released yet
  */
 public record Lease(Claimant holder, long millis, long acquired, int count, Certainty certainty) {
-    /** Relation of the count to the client's own. */
+    /** How the server's count of acquisitions compares with the count that the client keeps. */
     public enum Certainty {
         /** The counts are equal. */
         EXACT,
-        /** The counts are equal, but the last request was a release, which may come again. */
+        /** The counts are equal, but the last request was a release, which the client may retry. */
         RELEASED,
-        /** The client's count may be higher, so no release frees the lock. */
+        /**
+         * The client's count may be higher. So a release never frees the lock, and the lease has to
+         * expire.
+         */
         AT_LEAST
     }
 }

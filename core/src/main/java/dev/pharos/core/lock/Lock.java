@@ -4,24 +4,29 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A lock that is held or waited for. Without a lease, it is the turn of the first waiter.
+ * A lock that has a holder or waiters. If the lock has no lease, it is reserved for the first
+ * waiter. This reservation is called a turn.
  *
- * @param number names the running lease or turn; each acquisition, renewal and turn has a new one
+ * @param number the number of the current lease or turn. Each acquisition, renewal and turn gets a
+ *     new number.
  */
 public record Lock(LockName name, long number, Optional<Lease> lease, List<Claimant> waiters) {
-    /** Time for which a free lock is kept for its first waiter. Clients poll about every 2 s. */
+    /** How long a free lock is reserved for its first waiter. Clients poll about every 2 s. */
     private static final long TURN_MILLIS = 3_000;
 
     public Lock {
         waiters = List.copyOf(waiters);
     }
 
-    /** Returns how long the lease or the turn lasts. */
+    /** Returns the duration of the current lease or turn. */
     public long millis() {
         return lease.map(Lease::millis).orElse(TURN_MILLIS);
     }
 
-    /** Returns the waiter whose turn it is. */
+    /**
+     * Returns the waiter for whom the lock is reserved, or empty if the lock is held or has no
+     * waiters.
+     */
     public Optional<Claimant> next() {
         return lease.isPresent() ? Optional.empty() : waiters.stream().findFirst();
     }

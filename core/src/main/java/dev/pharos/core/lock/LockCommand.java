@@ -6,9 +6,15 @@ import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Right;
 import java.util.function.Supplier;
 
-/** Change of a lock. None has a point in time, so no wall clock can end a lease. */
+/**
+ * A command that changes a lock. Lock commands carry no timestamps, so a wrong wall clock cannot
+ * end a lease.
+ */
 public sealed interface LockCommand extends Command<LockOutcome> {
-    /** Takes a lock; or, if it is taken and the claimant {@code waits}, a place in its queue. */
+    /**
+     * Acquires a lock. If the lock is taken and {@code waits} is true, the claimant joins the
+     * lock's queue instead.
+     */
     record Acquire(LockName name, Claimant claimant, long millis, boolean waits)
             implements LockCommand {
         @Override
@@ -18,10 +24,10 @@ public sealed interface LockCommand extends Command<LockOutcome> {
     }
 
     /**
-     * Begins the holder's lease again.
+     * Restarts the lease of the current holder.
      *
-     * @param isSettled whether the session is too old to get repetitions of an earlier one's
-     *     requests
+     * @param isSettled whether the claimant's session is so old that retries of requests from an
+     *     earlier session can no longer arrive
      */
     record Renew(LockName name, Claimant claimant, long millis, boolean isSettled)
             implements LockCommand {
@@ -39,7 +45,7 @@ public sealed interface LockCommand extends Command<LockOutcome> {
         }
     }
 
-    /** Gives up a place in a queue. */
+    /** Removes the claimant from the queue of a lock. */
     record CancelWait(LockName name, Claimant claimant) implements LockCommand {
         @Override
         public Declaration declaration() {
@@ -47,7 +53,10 @@ public sealed interface LockCommand extends Command<LockOutcome> {
         }
     }
 
-    /** Gives up all places of a connection. Its leases stay: the holders may still be at work. */
+    /**
+     * Removes the waiters of a connection from all queues. The leases of the connection remain,
+     * because their holders may still be working.
+     */
     record Disconnect(long connection) implements LockCommand {
         @Override
         public Declaration declaration() {
@@ -55,7 +64,10 @@ public sealed interface LockCommand extends Command<LockOutcome> {
         }
     }
 
-    /** Ends the lease or turn with this number; does nothing if the lock has another one. */
+    /**
+     * Ends the lease or turn with this number. Does nothing if the lock has a different number by
+     * now.
+     */
     record Expire(LockName name, long number) implements LockCommand {
         @Override
         public Declaration declaration() {

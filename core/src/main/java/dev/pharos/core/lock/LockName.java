@@ -1,8 +1,8 @@
 package dev.pharos.core.lock;
 
-/** Name of a lock. The same key with another type is another lock. */
+/** The name of a lock. Two locks with the same key but different types are independent. */
 public record LockName(Type type, String key) implements Comparable<LockName> {
-    /** Type of a lock, named as on the wire. */
+    /** The type of a lock. The constants have the same names as in the client protocol. */
     public enum Type {
         NACOS_LOCK,
         REENTRANT,

@@ -5,11 +5,13 @@ import dev.pharos.core.model.Fault;
 import java.util.Optional;
 
 /**
- * Result of a command for a lock. A lock that is taken is a denial, not a refusal.
+ * The result of a lock command. If the lock is taken, the result has a {@code denial} but no {@code
+ * refusal}.
  *
- * @param denial why the claimant has not got what it asked for; empty if it has
- * @param count acquisitions that the claimant has not released
- * @param position place of the claimant in the queue, from 0; -1 if it does not wait
+ * @param denial the reason why the request was not granted, or empty if it was granted
+ * @param count the number of acquisitions that the claimant has not released yet
+ * @param position the claimant's position in the queue, starting at 0, or -1 if the claimant is not
+ *     waiting
  */
 public record LockOutcome(Optional<String> denial, int count, int position, Optional<Fault> refusal)
         implements Outcome {

@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * State machine of locks. Where a request may be repeated or late, the lock stays taken until its
- * lease ends, since a delay does less harm than a second holder.
+ * The state machine of all locks. If a request may be a retry or a late arrival, the lock stays
+ * taken until its lease ends. A delay does less harm than two holders at the same time.
  *
- * <p>Limit: {@value #LOCKS_MAX} locks, {@value #QUEUE_MAX} waiters for one, and {@value
- * #WAITERS_MAX} for all.
+ * <p>The state holds at most {@value #LOCKS_MAX} locks, {@value #QUEUE_MAX} waiters per lock, and
+ * {@value #WAITERS_MAX} waiters in total.
  */
 public final class LockState implements Subject.State<LockCommand, LockView> {
     public static final Subject<LockCommand, LockView> SUBJECT =
@@ -32,8 +32,8 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
     private static final String TAKEN = "the lock is taken";
     private static final String NOT_HELD = "the caller does not hold the lock";
     private static final String UNCERTAIN =
-            "a request may have been repeated or late, so the lock stays taken until its"
-                    + " lease ends";
+            "a request may have been retried or delayed, so the lock stays taken until its lease"
+                    + " ends";
 
     private LockView view = LockView.EMPTY;
 
@@ -81,7 +81,7 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
             begin(lock, Optional.of(lease), without(lock.waiters(), claimant::isSameOwner));
             return LockOutcome.done(1);
         }
-        // The threads of a client without an owner cannot be told apart, so none may enter again.
+        // Without an owner name, the threads of a client look alike, so the lock is not reentrant.
         boolean isReentrant =
                 lock.name().type() == LockName.Type.REENTRANT && !claimant.owner().isEmpty();
         Optional<Lease> own = leaseOf(lock, claimant).filter(lease -> lease.count() > 0);
@@ -96,8 +96,9 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
     }
 
     /**
-     * In another session the client may repeat its request, or have given the lock up after a
-     * failure. The count then begins at 1 again, which is also what makes a client renew.
+     * Lets the holder acquire the lock again. If the request comes from a different session, it may
+     * be a retry, or the client may have given up the lock after a failure. In that case the count
+     * restarts at 1. A count of 1 also makes the client start renewing the lease.
      */
     private LockOutcome reenter(Lock lock, Lease lease, Acquire acquire) {
         boolean isSameSession = lease.holder().equals(acquire.claimant());
@@ -114,7 +115,10 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
         return LockOutcome.done(count);
     }
 
-    /** A waiter that asks again keeps its place, and is notified in its new session. */
+    /**
+     * Adds the claimant to the queue. A claimant that is already waiting keeps its position, and is
+     * notified in its new session.
+     */
     private LockOutcome enqueue(Lock lock, Claimant claimant) {
         List<Claimant> waiters = new ArrayList<>(lock.waiters());
         waiters.replaceAll(waiter -> waiter.isSameOwner(claimant) ? claimant : waiter);
@@ -123,7 +127,8 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
                 return LockOutcome.refused(new Fault.Busy("the queue of the lock", QUEUE_MAX));
             }
             if (view.waiters() >= WAITERS_MAX) {
-                return LockOutcome.refused(new Fault.Busy("the queue of all locks", WAITERS_MAX));
+                return LockOutcome.refused(
+                        new Fault.Busy("the combined queue of all locks", WAITERS_MAX));
             }
             waiters.add(claimant);
         }
@@ -175,7 +180,11 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
         return count == 0 ? LockOutcome.denied(UNCERTAIN, -1) : LockOutcome.done(count);
     }
 
-    /** A client has one session at a time, so one from before the acquisition is a former one. */
+    /**
+     * Returns whether the request comes from a session that has already ended. A client has only
+     * one session at a time. So a session on another connection has ended if it began before the
+     * last acquisition.
+     */
     private static boolean isLate(Claimant claimant, Lease lease) {
         Claimant.Session sender = claimant.session();
         Claimant.Session holder = lease.holder().session();
@@ -186,7 +195,7 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
 
     private LockOutcome expire(Lock lock, long number) {
         if (lock.number() != number) {
-            return LockOutcome.denied("the lock has another number", -1);
+            return LockOutcome.denied("the lease has already been renewed or ended", -1);
         }
         lock.next()
                 .ifPresentOrElse(
@@ -208,7 +217,10 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
         begin(lock, Optional.of(lease), lock.waiters());
     }
 
-    /** Begins a lease or a turn, whose new number voids every expiry that is under way. */
+    /**
+     * Starts a lease or a turn with a new number. Pending {@link Expire} commands for the old
+     * number then have no effect.
+     */
     private void begin(Lock lock, Optional<Lease> lease, List<Claimant> waiters) {
         view = view.with(new Lock(lock.name(), nextNumber(), lease, waiters));
     }

@@ -5,15 +5,18 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Immutable view of all locks.
+ * An immutable view of all locks.
  *
- * @param lastNumber the highest number of a lease or turn so far; none is used twice
- * @param waiters the number of waiters of all locks
+ * @param lastNumber the highest number given to a lease or turn so far. Numbers are never reused.
+ * @param waiters the total number of waiters for all locks
  */
 public record LockView(ImmutableTreeMap<LockName, Lock> locks, long lastNumber, int waiters) {
     public static final LockView EMPTY = new LockView(ImmutableTreeMap.empty(), 0, 0);
 
-    /** Returns the view with this lock, or without it if nobody holds it or waits for it. */
+    /**
+     * Returns a copy in which this lock is updated. The lock is removed if it has no holder and no
+     * waiters.
+     */
     public LockView with(Lock lock) {
         int before = locks.get(lock.name()).map(one -> one.waiters().size()).orElse(0);
         boolean isUnused = lock.lease().isEmpty() && lock.waiters().isEmpty();

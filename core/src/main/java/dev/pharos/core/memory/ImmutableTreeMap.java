@@ -11,24 +11,30 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Immutable sorted map. A changed copy shares all nodes with its original, except those on the path
- * to the changed key, so it takes O(log n) time and memory.
+ * An immutable sorted map. A modified copy shares all tree nodes with the original, except the
+ * nodes on the path to the changed key. So a change takes O(log n) time and memory.
  *
- * <p>Weight-balanced tree. Source of the balance parameters: Hirai and Yamamoto, Balancing
- * weight-balanced trees, 2011.
+ * <p>The map is a weight-balanced tree. The balance parameters come from Hirai and Yamamoto,
+ * "Balancing weight-balanced trees", 2011.
  */
 public final class ImmutableTreeMap<K extends Comparable<? super K>, V> {
     /** Maximum ratio between the sizes of the two subtrees of a node. */
     private static final int DELTA = 3;
 
-    /** Ratio of the inner to the outer grandchild from which on a double rotation is needed. */
+    /**
+     * A double rotation is needed if the inner grandchild is at least this many times as large as
+     * the outer grandchild.
+     */
     private static final int RATIO = 2;
 
     private static final ImmutableTreeMap<String, Object> EMPTY = new ImmutableTreeMap<>(null);
 
     private final @Nullable Node<K, V> root;
 
-    /** Compared by identity, because equal nodes are shared. */
+    /**
+     * A node of the tree. Nodes are compared by identity, because copies of a map share their
+     * unchanged nodes.
+     */
     private static final class Node<K, V> {
         private final K key;
         private final V value;
@@ -49,7 +55,6 @@ public final class ImmutableTreeMap<K extends Comparable<? super K>, V> {
         this.root = root;
     }
 
-    /** Returns the empty map. */
     @SuppressWarnings("unchecked") // the empty map has no keys or values
     public static <K extends Comparable<? super K>, V> ImmutableTreeMap<K, V> empty() {
         return (ImmutableTreeMap<K, V>) EMPTY;
@@ -107,9 +112,10 @@ public final class ImmutableTreeMap<K extends Comparable<? super K>, V> {
     }
 
     /**
-     * Calls {@code before} for each entry of this map that the other one lacks or has with another
-     * value, and {@code after} for each such entry of the other. Parts that both share are skipped,
-     * so a few changes cost O(log n) each.
+     * Reports the entries that differ between two maps. Calls {@code before} with each entry of
+     * this map that is missing or different in {@code other}. Calls {@code after} with each entry
+     * of {@code other} that is missing or different in this map. Shared subtrees are skipped, so
+     * each difference costs O(log n).
      */
     public void compare(
             ImmutableTreeMap<K, V> other, BiConsumer<K, V> before, BiConsumer<K, V> after) {
@@ -176,8 +182,8 @@ public final class ImmutableTreeMap<K extends Comparable<? super K>, V> {
     }
 
     /**
-     * Joins two trees and the entry of {@code middle} between them, after one of them has changed
-     * by one entry.
+     * Builds a balanced tree from two subtrees and the entry of {@code middle}. Call this after one
+     * entry has been added to or removed from one subtree.
      */
     private static <K, V> Node<K, V> balanced(
             Node<K, V> middle, @Nullable Node<K, V> left, @Nullable Node<K, V> right) {
@@ -263,7 +269,7 @@ public final class ImmutableTreeMap<K extends Comparable<? super K>, V> {
         }
     }
 
-    /** Parts of a tree on both sides of a key; not balanced. */
+    /** The result of splitting a tree at a key. The parts are not balanced. */
     private record Split<K, V>(
             @Nullable Node<K, V> less, @Nullable Node<K, V> same, @Nullable Node<K, V> more) {}
 

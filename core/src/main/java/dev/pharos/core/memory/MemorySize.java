@@ -3,11 +3,11 @@ package dev.pharos.core.memory;
 import java.util.Map;
 
 /**
- * Estimates of the memory that values take on a 64-bit JVM. They depend on nothing but the values,
- * so that all nodes compute the same. Unit: bytes.
+ * Estimates the memory size of values on a 64-bit JVM, in bytes. The estimates depend only on the
+ * values, so all nodes compute the same numbers.
  */
 public final class MemorySize {
-    /** An object that refers to a few others, including its place in a map. */
+    /** The size of a small object with a few references, including its entry in a map. */
     public static final long NODE = 128;
 
     private static final long TEXT = 48;
@@ -18,7 +18,10 @@ public final class MemorySize {
 
     private MemorySize() {}
 
-    /** Estimates one byte per character, or two if any character needs two. */
+    /**
+     * Estimates the size of a string. Each character counts as one byte, or as two bytes if the
+     * string contains any character outside Latin-1.
+     */
     public static long of(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) > LATIN1_MAX) {

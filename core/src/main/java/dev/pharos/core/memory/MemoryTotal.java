@@ -1,6 +1,6 @@
 package dev.pharos.core.memory;
 
-/** Running total of the memory that a group of values takes. Thread: one at a time. */
+/** A running total of the memory that a group of values uses. Not thread-safe. */
 public final class MemoryTotal {
     private long bytes;
 

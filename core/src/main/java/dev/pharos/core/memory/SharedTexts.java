@@ -1,7 +1,8 @@
 package dev.pharos.core.memory;
 
 /**
- * Lets equal short texts be one object. Long ones are left alone, so that the cache stays small.
+ * Deduplicates short strings to save memory. Long strings are not cached, so that the cache stays
+ * small.
  */
 public final class SharedTexts {
     private static final int LENGTH_MAX = 128;

@@ -3,21 +3,25 @@ package dev.pharos.core.memory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cache that lets equal immutable values be one object, such as the metadata that many instances
- * have. It changes only what takes memory, never a result.
+ * A cache that deduplicates equal immutable values, such as metadata that many instances have in
+ * common. It only saves memory, and never changes a result.
  *
- * <p>Limit: {@value #SIZE} values; a new one replaces an older one. Thread: any.
+ * <p>The cache holds at most {@value #SIZE} values, and a new value may evict an older value.
+ * Thread-safe.
  */
 public final class SharedValues<T> {
     private static final int SIZE = 1 << 12;
 
     /**
-     * Without a lock: a thread may see an older value, but never half of one, as its fields are
-     * final.
+     * The cached values, which are accessed without a lock. A thread may see a stale value. It
+     * never sees a partly constructed value, because the fields of the values are final.
      */
     private final @Nullable Object[] known = new @Nullable Object[SIZE];
 
-    /** Returns an equal value that was seen before, or else this one. */
+    /**
+     * Returns an equal value from the cache. If the cache has no equal value, stores and returns
+     * the argument.
+     */
     public T share(T value) {
         int hash = value.hashCode();
         int place = (hash ^ hash >>> 16) & SIZE - 1;

@@ -11,8 +11,8 @@ import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorted map that adds the memory size of its entries to a total. The size of an entry must not
- * change while it is in the map. Thread: one at a time.
+ * A sorted map that adds the memory size of its entries to a total. The size of an entry must not
+ * change while the entry is in the map. Not thread-safe.
  */
 public final class SizedMap<K extends Comparable<K>, V> {
     private final TreeMap<K, V> entries = new TreeMap<>();
@@ -55,7 +55,7 @@ public final class SizedMap<K extends Comparable<K>, V> {
         return Collections.unmodifiableCollection(entries.values());
     }
 
-    /** Returns a copy. */
+    /** Returns a copy of the entries. */
     public NavigableMap<K, V> toMap() {
         return new TreeMap<>(entries);
     }
@@ -64,7 +64,7 @@ public final class SizedMap<K extends Comparable<K>, V> {
         entries.forEach(each);
     }
 
-    /** Returns the previous value. */
+    /** Returns the previous value of the key, or null if the key had no value. */
     public @Nullable V put(K key, V value) {
         total.add(size.applyAsLong(key, value));
         return subtract(key, entries.put(key, value));
@@ -80,7 +80,7 @@ public final class SizedMap<K extends Comparable<K>, V> {
         return made;
     }
 
-    /** Returns the previous value. */
+    /** Returns the previous value of the key, or null if the key had no value. */
     public @Nullable V remove(K key) {
         return subtract(key, entries.remove(key));
     }

@@ -1,6 +1,6 @@
 /**
- * Immutable collections whose changed copies share what has not changed, and accounting of the
- * memory that values take, in bytes.
+ * Immutable collections that share their unchanged parts between copies, and helpers that estimate
+ * and count memory use.
  */
 @NullMarked
 package dev.pharos.core.memory;

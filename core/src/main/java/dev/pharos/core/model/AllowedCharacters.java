@@ -3,37 +3,41 @@ package dev.pharos.core.model;
 import java.util.Optional;
 
 /**
- * Characters that are allowed in each kind of name. Source: the parameter checks of Nacos 2.5.1,
- * unless stated otherwise.
+ * The characters that are allowed in each kind of name. The rules follow the parameter checks of
+ * Nacos 2.5.1, unless a constant says otherwise.
  */
 public enum AllowedCharacters {
     WORD("letters, digits, '-' and '_'"),
 
     /**
-     * Configuration names. Source: Nacos 1.1.3, and the names that Java clients accept (golden
-     * 24-config-v1-bad-input/dataId-cn).
+     * For configuration names. Nacos 1.1.3 and the Java clients accept these characters (see the
+     * golden test 24-config-v1-bad-input/dataId-cn).
      */
-    LETTERS("letters of any script, digits, '-', '_', '.' and ':'"),
+    LETTERS("letters of any language, digits, '-', '_', '.' and ':'"),
 
     PLAIN("letters, digits, '-', '_', '.' and ':'"),
 
-    /** Service groups. Source: Nacos 1.1.3 (golden 11-naming-v1-bad-input/group-at). */
+    /**
+     * For service groups. Nacos 1.1.3 accepts these characters (see the golden test
+     * 11-naming-v1-bad-input/group-at).
+     */
     GROUP("letters, digits, '-', '_', '.', ':' and '@'"),
 
     /** Names of the clusters inside a service. */
     CLUSTER("letters, digits and '-'"),
 
     /**
-     * Addresses: no white space or invisible characters. Source: golden 11/ip-cn of Nacos 1.1.3.
+     * For addresses. Allows everything except white space and ASCII control characters, as Nacos
+     * 1.1.3 does (see the golden test 11/ip-cn).
      */
     VISIBLE("no white space"),
 
-    /** As {@link #VISIBLE}, without the ideographs that Nacos refuses. */
-    NARROW("neither white space nor ideographs"),
+    /** Like {@link #VISIBLE}, but without Chinese characters, which Nacos rejects. */
+    NARROW("no white space and no Chinese characters"),
 
     /**
-     * Namespace ids. Source: Nacos 1.1.3 (golden 24-config-v1-bad-input/tenant-*, of which 2.5.1
-     * refuses most).
+     * For namespace ids. Nacos 1.1.3 accepts these characters, while Nacos 2.5.1 is stricter (see
+     * the golden test 24-config-v1-bad-input/tenant-*).
      */
     PRINTED("no control characters");
 
@@ -56,7 +60,10 @@ public enum AllowedCharacters {
         };
     }
 
-    /** Describes what is expected instead of an invalid value; empty if {@code value} is valid. */
+    /**
+     * Validates a value. Returns empty if the value is valid, and otherwise a description of the
+     * expected value for an error message.
+     */
     public Optional<String> expected(String value, int lengthMax) {
         if (value.isBlank()) {
             return Optional.of("a value");

@@ -1,30 +1,30 @@
 package dev.pharos.core.model;
 
 /**
- * Identity of a client that publishes or subscribes: a gRPC connection, or the address that an HTTP
- * caller registers.
+ * Identifies a client that registers instances or subscribes. A client is either a gRPC connection,
+ * or an address that was registered over HTTP.
  *
- * <p>Source: Nacos 2.5.1 keeps one such client per {@code ip:port} and kind. Therefore registering
- * the same address under another cluster of the service replaces the first registration (golden
- * 10-naming-v1-instance/dup-other-cluster).
+ * <p>Nacos 2.5.1 keeps one HTTP client for each {@code ip:port} and kind of instance (ephemeral or
+ * persistent). So registering the same address in another cluster of the service replaces the first
+ * registration (see the golden test 10-naming-v1-instance/dup-other-cluster).
  */
 public record ClientId(String value) implements Comparable<ClientId> {
     private static final String EPHEMERAL = "#true";
 
-    /** Returns the client of a gRPC connection. */
+    /** Returns the client id of a gRPC connection. */
     public static ClientId connection(String connectionId) {
         return new ClientId(connectionId);
     }
 
     /**
-     * Returns the client that stands for an address registered over HTTP, or for a persistent
+     * Returns the client id of an address that was registered over HTTP, or of a persistent
      * instance.
      */
     public static ClientId address(String ip, int port, boolean ephemeral) {
         return new ClientId(ip + ":" + port + (ephemeral ? EPHEMERAL : "#false"));
     }
 
-    /** Returns whether this client stands for an address that sends heartbeats. */
+    /** Returns whether this client is an address that sends heartbeats over HTTP. */
     public boolean isEphemeralAddress() {
         return value.endsWith(EPHEMERAL);
     }

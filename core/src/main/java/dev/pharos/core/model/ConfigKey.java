@@ -2,14 +2,14 @@ package dev.pharos.core.model;
 
 import java.util.List;
 
-/** Key of a configuration. */
+/** The namespace, group and data id that identify a configuration. */
 public record ConfigKey(Namespace namespace, String group, String dataId)
         implements Comparable<ConfigKey> {
     public static final String CIPHER = "cipher-";
 
     private static final int NAMED_MAX = 3;
 
-    /** Names the first few keys, and counts the others. */
+    /** Returns a short text that lists the first few keys and says how many more there are. */
     public static String brief(List<ConfigKey> keys) {
         List<String> named = keys.stream().limit(NAMED_MAX).map(ConfigKey::toString).toList();
         int others = keys.size() - named.size();
@@ -17,8 +17,8 @@ public record ConfigKey(Namespace namespace, String group, String dataId)
     }
 
     /**
-     * Compares by namespace, group and data id. Written out for speed: every lookup of a state
-     * machine goes through here.
+     * Compares by namespace, group and data id. This avoids a {@code Comparator} chain for speed,
+     * because every lookup in the state machine calls it.
      */
     @Override
     public int compareTo(ConfigKey other) {
@@ -34,7 +34,10 @@ public record ConfigKey(Namespace namespace, String group, String dataId)
         return namespace + "/" + group + "/" + dataId;
     }
 
-    /** Returns whether its name marks the content as a secret. Source: Nacos 2.5.1. */
+    /**
+     * Returns whether the data id starts with {@code cipher-}, which marks the content as secret.
+     * Nacos 2.5.1 uses the same prefix.
+     */
     public boolean isCipher() {
         return dataId.startsWith(CIPHER);
     }

@@ -3,12 +3,17 @@ package dev.pharos.core.model;
 import java.time.Duration;
 
 /**
- * Reason why a request is refused. Each API maps faults by a {@code switch} without default, so
- * that a new fault does not compile until every API defines its response. Texts are for people:
- * code tells faults apart by their type and {@link Topic}.
+ * The reason why a request failed. Each API maps faults in a {@code switch} without a default, so a
+ * new fault does not compile until every API defines a response for it.
+ *
+ * <p>The message is only for people. Code must distinguish faults by their type and their {@link
+ * Topic}.
  */
 public sealed interface Fault {
-    /** Thing that a fault is about, where an API has a status or code of its own for it. */
+    /**
+     * The kind of object that a fault is about. A topic exists only if some API has a special
+     * status or error code for it.
+     */
     enum Topic {
         SERVICE("service"),
         INSTANCE("instance"),
@@ -45,7 +50,10 @@ public sealed interface Fault {
             String shown =
                     value.length() <= SHOWN_MAX
                             ? value
-                            : value.substring(0, SHOWN_MAX) + "… (" + value.length() + " long)";
+                            : value.substring(0, SHOWN_MAX)
+                                    + "… ("
+                                    + value.length()
+                                    + " characters)";
             return field
                     + ": "
                     + (shown.isEmpty() ? "missing" : shown)
@@ -71,7 +79,10 @@ public sealed interface Fault {
         }
     }
 
-    /** The state of the object forbids the request: it exists already, or is in use. */
+    /**
+     * The current state of an object does not allow the request. For example, the object already
+     * exists or is in use.
+     */
     record FailedPrecondition(Topic topic, String kind, String name, String reason)
             implements Fault {
         public FailedPrecondition(Topic topic, String name, String reason) {
@@ -88,7 +99,7 @@ public sealed interface Fault {
         }
     }
 
-    /** Compare-and-set found other content than the caller had read. */
+    /** A compare-and-set failed because the configuration has changed since the caller read it. */
     record Conflict(ConfigKey key, String expectedMd5, String foundMd5) implements Fault {
         @Override
         public String message() {
@@ -109,7 +120,7 @@ public sealed interface Fault {
         }
     }
 
-    /** The caller is authenticated but lacks the permission. */
+    /** The caller is authenticated but does not have the required permission. */
     record Denied(String action, String resource) implements Fault {
         @Override
         public String message() {
@@ -125,7 +136,10 @@ public sealed interface Fault {
         }
     }
 
-    /** A value exceeds a limit. Unit: that of the field, such as bytes, characters or a count. */
+    /**
+     * A value exceeds a limit. The unit depends on the field, and may be bytes, characters or a
+     * count.
+     */
     record TooLarge(Topic topic, String field, long size, long limit) implements Fault {
         public TooLarge(String field, long size, long limit) {
             this(Topic.OTHER, field, size, limit);
@@ -137,7 +151,7 @@ public sealed interface Fault {
         }
     }
 
-    /** A bounded queue is full. The request was not started and may be repeated. */
+    /** A bounded queue is full. The request was not started, so it is safe to retry. */
     record Busy(String queue, long limit) implements Fault {
         @Override
         public String message() {
@@ -145,7 +159,7 @@ public sealed interface Fault {
         }
     }
 
-    /** A durable write needs a leader and there is none. Nothing was changed. */
+    /** A durable write failed because the cluster has no leader. Nothing was changed. */
     record NoLeader(String cause, String remedy) implements Fault {
         @Override
         public String message() {
@@ -153,7 +167,7 @@ public sealed interface Fault {
         }
     }
 
-    /** A part of the server is out of service. Nothing was changed. */
+    /** A part of the server is unavailable. Nothing was changed. */
     record Unavailable(String cause, String remedy) implements Fault {
         @Override
         public String message() {
@@ -162,10 +176,10 @@ public sealed interface Fault {
     }
 
     /**
-     * The outcome is unknown: the request may have been carried out. Repeating it is safe only if
-     * it is idempotent.
+     * The request timed out, and may or may not have been carried out. A retry is safe only if the
+     * request is idempotent.
      *
-     * @param cause why no outcome is to be expected soon; empty if that is not known
+     * @param cause the reason for the timeout, or an empty string if the reason is unknown
      */
     record OutcomeUnknown(Duration waited, String cause) implements Fault {
         public OutcomeUnknown(Duration waited) {
@@ -174,11 +188,14 @@ public sealed interface Fault {
 
         @Override
         public String message() {
-            String unknown = "no outcome within " + waited.toMillis() + " ms; it may have happened";
+            String unknown =
+                    "no outcome within "
+                            + waited.toMillis()
+                            + " ms; the request may still have succeeded";
             return cause.isEmpty() ? unknown : unknown + " (" + cause + ")";
         }
     }
 
-    /** Returns one sentence for people: the value found and the value expected. */
+    /** Returns the error message that is shown to people. */
     String message();
 }

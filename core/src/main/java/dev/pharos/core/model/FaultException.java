@@ -3,8 +3,8 @@ package dev.pharos.core.model;
 import java.util.Optional;
 
 /**
- * Exception with which services and their adapters report a {@link Fault}. The {@code core} module
- * returns outcomes instead of throwing.
+ * The exception that services and their adapters throw to report a {@link Fault}. The state
+ * machines in {@code core} return outcomes instead of throwing.
  */
 public final class FaultException extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -1,15 +1,16 @@
 package dev.pharos.core.model;
 
 /**
- * Assertions that hold whatever a client sends. They are active in production: a stopped node is
- * replaced, while one that went on with a broken state would spread it.
+ * Assertions that must hold regardless of what clients send. They are also checked in production. A
+ * node that stops can be replaced, but a node that continued with a corrupt state would spread it
+ * to other nodes.
  */
 public final class Invariant {
     private Invariant() {}
 
     /**
-     * Throws an {@link IllegalStateException} if the condition is false, which stops the state
-     * machine and with it the node.
+     * Throws an {@link IllegalStateException} if the condition is false. This exception stops the
+     * state machine and the node.
      */
     public static void check(boolean holds, String what) {
         if (!holds) {

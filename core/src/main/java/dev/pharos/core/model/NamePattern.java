@@ -1,11 +1,11 @@
 package dev.pharos.core.model;
 
 /**
- * Pattern for the names of services or configurations in one namespace.
+ * A pattern for the names of services or configurations in one namespace.
  *
- * <p>{@code *} at the beginning and at the end of {@code group} and {@code name} stands for any
- * characters, and in between for itself. Source: the fuzzy watch of Nacos 3.0; clients drop names
- * that do not match by these rules.
+ * <p>A {@code *} at the start or the end of {@code group} or {@code name} matches any characters. A
+ * {@code *} in the middle is an ordinary character. The fuzzy watch of Nacos 3.0 uses the same
+ * rules, and clients drop names that do not match them.
  */
 public record NamePattern(Namespace namespace, String group, String name) {
     private static final String ANY = "*";

@@ -4,16 +4,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Isolated set of services and configurations.
+ * An isolated set of services and configurations.
  *
- * <p>Source: for configurations, Nacos spells its public namespace as an absent value, {@code ""},
- * {@code public} or {@code null}, depending on the version (golden 20-config-v1-basic). Here it has
- * one form, and each API echoes the spelling that its caller used.
+ * <p>For configurations, Nacos versions spell the public namespace in different ways: as a missing
+ * value, {@code ""}, {@code public} or {@code null} (see the golden test 20-config-v1-basic).
+ * Pharos uses one form internally, and each API responds with the spelling that its caller used.
  */
 public record Namespace(String id) implements Comparable<Namespace> {
     public static final Namespace PUBLIC = new Namespace("public");
 
-    /** Returns the namespace of a configuration, for any spelling of the public one. */
+    /** Returns the namespace of a configuration. Accepts every spelling of the public namespace. */
     public static Namespace of(@Nullable String spelling) {
         String id = spelling == null ? "" : spelling.strip();
         boolean isPublic =
@@ -22,20 +22,26 @@ public record Namespace(String id) implements Comparable<Namespace> {
     }
 
     /**
-     * Returns the namespace of a service, which is the public one if none is given. Unlike for
-     * configurations, {@code PUBLIC} and {@code null} are ordinary names (golden
-     * 12-naming-v1-service/names-allns).
+     * Returns the namespace of a service, or the public namespace if the argument is null or blank.
+     * For services, the strings {@code "PUBLIC"} and {@code "null"} are ordinary namespace ids (see
+     * the golden test 12-naming-v1-service/names-allns).
      */
     public static Namespace ofServices(@Nullable String spelling) {
         return spelling == null || spelling.isBlank() ? PUBLIC : ofId(spelling.strip());
     }
 
-    /** Returns the namespace with exactly this id. The public one is always the same object. */
+    /**
+     * Returns the namespace with exactly this id. For the public namespace, the result is always
+     * the {@link #PUBLIC} constant.
+     */
     public static Namespace ofId(String id) {
         return PUBLIC.id.equals(id) ? PUBLIC : new Namespace(id);
     }
 
-    /** Describes what is expected instead of an invalid id; empty if the id is valid. */
+    /**
+     * Validates the id. Returns empty if the id is valid, and otherwise a description of the
+     * expected value for an error message.
+     */
     public Optional<String> expected(int lengthMax) {
         return AllowedCharacters.PRINTED.expected(id, lengthMax);
     }
@@ -49,7 +55,7 @@ public record Namespace(String id) implements Comparable<Namespace> {
         return id.compareTo(other.id);
     }
 
-    /** Escapes blanks, because they separate the fields of log lines. */
+    /** Returns the id with spaces escaped, because spaces separate the fields of a log line. */
     @Override
     public String toString() {
         return id.replace("%", "%25").replace(" ", "%20");

@@ -1,8 +1,8 @@
 package dev.pharos.core.model;
 
 /**
- * Identity of a node, independent of its address: generated at random at the first start, and
- * stored in the data folder.
+ * Identifies a node independently of its address. The id is generated randomly at the first start,
+ * and is stored in the data folder.
  */
 public record NodeId(String value) implements Comparable<NodeId> {
     @Override

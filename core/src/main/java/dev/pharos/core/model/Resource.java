@@ -1,11 +1,10 @@
 package dev.pharos.core.model;
 
 /**
- * Target of an access, in the form that permissions of Nacos name.
+ * The target of a read or write, in the form that Nacos permissions use.
  *
- * @param group {@code *} if the access is not limited to one
- * @param name {@code config/…} or {@code naming/…}; ends in {@code *} if the access is not limited
- *     to one
+ * @param group the group, or {@code *} for all groups
+ * @param name {@code config/} or {@code naming/}, followed by a name or by {@code *} for all names
  */
 public record Resource(Namespace namespace, String group, String name) {
     private static final String ANY = "*";
@@ -18,17 +17,20 @@ public record Resource(Namespace namespace, String group, String name) {
         return new Resource(service.namespace(), service.group(), "naming/" + service.name());
     }
 
-    /** Returns all configurations of a namespace. */
+    /** Returns the resource that covers all configurations of a namespace. */
     public static Resource configs(Namespace namespace) {
         return new Resource(namespace, ANY, "config/*");
     }
 
-    /** Returns all services of a namespace. */
+    /** Returns the resource that covers all services of a namespace. */
     public static Resource services(Namespace namespace) {
         return new Resource(namespace, ANY, "naming/*");
     }
 
-    /** Returns the form that permissions are compared with: {@code public:GROUP:config/a.yaml}. */
+    /**
+     * Returns the text that permissions are matched against, such as {@code
+     * public:GROUP:config/a.yaml}.
+     */
     @Override
     public String toString() {
         return namespace.id() + ':' + group + ':' + name;

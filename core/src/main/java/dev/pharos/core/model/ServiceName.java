@@ -2,14 +2,14 @@ package dev.pharos.core.model;
 
 import dev.pharos.core.memory.SharedTexts;
 
-/** Key of a service. */
+/** The namespace, group and name that identify a service. */
 public record ServiceName(Namespace namespace, String group, String name)
         implements Comparable<ServiceName> {
     public static final String DEFAULT_GROUP = "DEFAULT_GROUP";
 
     /**
-     * Separates group and name where the wire carries both in one string. The first occurrence
-     * counts, because only names may contain it.
+     * Separates the group from the name when a protocol sends both in one string. The string is
+     * split at the first occurrence, because a name may contain the separator but a group may not.
      */
     public static final String SEPARATOR = "@@";
 
@@ -30,14 +30,14 @@ public record ServiceName(Namespace namespace, String group, String name)
                 word.substring(separator + SEPARATOR.length()));
     }
 
-    /** Returns group and name in one string, as on the wire: {@code group@@name}. */
+    /** Returns {@code group@@name}, the form that the client protocols use. */
     public String grouped() {
         return group + SEPARATOR + name;
     }
 
     /**
-     * Compares by namespace, group and name. Written out for speed: every lookup of a state machine
-     * goes through here.
+     * Compares by namespace, group and name. This avoids a {@code Comparator} chain for speed,
+     * because every lookup in the state machine calls it.
      */
     @Override
     public int compareTo(ServiceName other) {

@@ -1,4 +1,4 @@
-/** Names, keys, addresses and errors: small immutable values that all other packages use. */
+/** Small immutable values that all other packages use, such as names, keys and errors. */
 @NullMarked
 package dev.pharos.core.model;
 

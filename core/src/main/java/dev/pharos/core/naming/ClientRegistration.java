@@ -6,14 +6,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Instances that one client has registered for one service. Mutable; used only inside a {@link
- * NamingState}.
+ * The instances that one client has registered for one service. This class is mutable, and is used
+ * only inside a {@link NamingState}.
  *
- * <p>Unit: milliseconds of the commands' clock. {@code order} counts registrations: if two clients
- * have registered the same address, the newest registration is visible.
+ * <p>Times are in milliseconds, on the same clock as {@link EphemeralCommand#atMillis}. The field
+ * {@code order} is the sequence number of the registration. If two clients have registered the same
+ * address, the newer registration is visible.
  */
 final class ClientRegistration {
-    /** Earlier than any time in a command. */
+    /** A time that is earlier than the time of any command. */
     static final long NEVER = GracePeriod.NEVER;
 
     final boolean sendsHeartbeats;
@@ -22,27 +23,33 @@ final class ClientRegistration {
     long lastHeardMillis;
 
     /**
-     * Whether the registration was restored after a restart, or its node is out of reach, so that
-     * the client has to confirm it.
+     * Whether the client has to confirm the registration. This is the case if the registration was
+     * restored after a restart, or if the client's node is unreachable.
      */
     boolean unconfirmed;
 
-    /** Whether the connection has ended while its node ran. */
+    /** Whether the client's connection ended while its node was still running. */
     boolean disconnected;
 
-    /** Whether the registration is kept but invisible. */
+    /** Whether the registration is stored but hidden from readers. */
     boolean hidden;
 
-    /** Whether this node decides when the registration expires, and no other. */
+    /** Whether this node is responsible for expiring the registration. */
     boolean owned = true;
 
-    /** Time of the last request that this node received from the client itself. */
+    /** The time of the last request that this node received directly from the client. */
     long lastContactMillis = NEVER;
 
-    /** Time when the registration replaced one of an earlier connection. */
+    /**
+     * The time when this registration replaced a registration from the client's previous
+     * connection.
+     */
     long reconnectedMillis = NEVER;
 
-    /** Time until which the registration waits for its client, whose connection has ended. */
+    /**
+     * The time until which the registration is kept after its connection has ended, so that the
+     * client can reconnect.
+     */
     long keptUntilMillis = NEVER;
 
     private final HeartbeatPolicy policy;
@@ -87,21 +94,21 @@ final class ClientRegistration {
     }
 
     /**
-     * Returns whether the registration belongs to an ended connection, so that a client that
-     * registers the same address takes it over.
+     * Returns whether the connection of this registration has ended. A client that registers the
+     * same address replaces such an orphaned registration.
      */
     boolean isOrphaned() {
         return unconfirmed && !sendsHeartbeats;
     }
 
-    /** Returns whether both look the same to readers. */
+    /** Returns whether both registrations look the same to readers. */
     boolean looksLike(ClientRegistration other) {
         return hidden == other.hidden && instances.equals(other.instances);
     }
 
     /**
-     * Returns whether this node has received a heartbeat so recently that no other node may report
-     * the client as unhealthy.
+     * Returns whether this node has received a heartbeat from the client within the timeout. If so,
+     * no other node may mark the client as unhealthy.
      *
      * @param service the service of the registration
      */
@@ -132,7 +139,7 @@ final class ClientRegistration {
                 : HeartbeatPolicy.of(override.applyTo(registered).metadata());
     }
 
-    /** Sets the health of all instances, and returns whether that changed any. */
+    /** Sets the health of all instances. Returns whether any instance changed. */
     boolean setHealthy(boolean healthy) {
         if (instances.stream().allMatch(instance -> instance.healthy() == healthy)) {
             return false;

@@ -4,28 +4,32 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Naming settings in force on one node: those of the cluster, and over them those changed on this
- * node only. The latest change of a setting wins.
+ * The naming settings that are in effect on one node. They combine the cluster-wide settings with
+ * the changes that were made on this node only. For each setting, the latest change wins.
  */
 public final class EffectiveNamingSettings {
     private NamingSettings durable = NamingSettings.INITIAL;
     private NamingSettings local = NamingSettings.INITIAL;
     private NamingSettings current = NamingSettings.INITIAL;
 
-    /** Changes a setting of all nodes, in the order of the log. */
+    /**
+     * Changes a cluster-wide setting, and discards any local value for it. Changes are applied in
+     * log order.
+     */
     public void set(NamingSetting setting, String value) {
         replace(durable.with(setting, value), List.of(setting));
     }
 
-    /** Changes a setting of this node only, until it restarts. */
+    /** Changes a setting on this node only. The change is lost when the node restarts. */
     public void setLocally(NamingSetting setting, String value) {
         local = local.with(setting, value);
         current = durable.overriddenBy(local);
     }
 
     /**
-     * Replaces the settings of the cluster by those of a snapshot. Where they differ, they were
-     * changed after any change on this node, so they win.
+     * Replaces the cluster-wide settings with the settings of a snapshot. If the snapshot changes a
+     * setting, the local value of that setting is discarded, because the snapshot's change is
+     * newer.
      */
     public void restore(NamingSettings snapshot) {
         replace(
@@ -41,12 +45,12 @@ public final class EffectiveNamingSettings {
         current = durable.overriddenBy(local);
     }
 
-    /** Returns the settings of the cluster, which snapshots contain. */
+    /** Returns the cluster-wide settings. Only these settings are stored in snapshots. */
     public NamingSettings durable() {
         return durable;
     }
 
-    /** Returns the settings in force on this node. */
+    /** Returns the settings that are in effect on this node. */
     public NamingSettings current() {
         return current;
     }

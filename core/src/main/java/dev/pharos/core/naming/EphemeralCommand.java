@@ -6,21 +6,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Change of ephemeral instances. They belong to a client and are removed with it, so the change is
- * not durable.
+ * A command that changes ephemeral instances. The change is not durable, because ephemeral
+ * instances exist only as long as their client.
  *
- * <p>Unit: {@code atMillis} is milliseconds of one monotonic clock for all commands of a node, set
- * by the {@code service} package.
+ * <p>The {@code service} package sets {@code atMillis}. All commands of a node use the same
+ * monotonic clock, in milliseconds.
  */
 public sealed interface EphemeralCommand {
     long atMillis();
 
-    /** Returns the upper bound of the memory that this command adds to the state. Unit: bytes. */
+    /** Returns an upper bound for the memory that this command adds to the state, in bytes. */
     default long bytes() {
         return 0;
     }
 
-    /** Returns the change in words, for the log file. */
+    /** Returns a description of the change for the log file. */
     default String line() {
         return switch (this) {
             case Register(var service, var client, var instances, _, _) ->
@@ -41,10 +41,10 @@ public sealed interface EphemeralCommand {
     }
 
     /**
-     * Registers all instances of a client for a service. Replaces its earlier ones; an empty list
-     * deregisters them.
+     * Registers a client's instances for a service, and replaces the instances that the client
+     * registered before. An empty list deregisters them all.
      *
-     * @param sendsHeartbeats whether the registration expires without heartbeats (HTTP); otherwise
+     * @param sendsHeartbeats true if the registration expires when heartbeats stop (HTTP), false if
      *     it lasts as long as the connection (gRPC)
      */
     record Register(
@@ -65,9 +65,10 @@ public sealed interface EphemeralCommand {
     }
 
     /**
-     * Deregisters all instances of a client for a service; no effect if there are none.
+     * Deregisters all instances of a client for a service. Does nothing if the client has no
+     * instances.
      *
-     * @param earlierAddresses addresses that the client may have registered over an earlier
+     * @param earlierAddresses the addresses that the client may have registered over an earlier
      *     connection
      */
     record Deregister(
@@ -85,35 +86,35 @@ public sealed interface EphemeralCommand {
         }
     }
 
-    /** Heartbeat of a client for its instances of a service. */
+    /** Records a client's heartbeat for its instances of a service. */
     record Renew(ServiceName service, ClientId client, long atMillis) implements EphemeralCommand {}
 
     /**
-     * Removes the instances of a client whose connection has ended, from all services or some of
-     * them.
+     * Removes the instances of a client whose connection has ended. The work can be split into
+     * steps that each handle some of the client's services, in sorted order.
      *
-     * @param after the last service, in their order, that the client was already removed from
-     * @param max maximum number of services in this step
-     * @param moves whether the client was asked to move to another node; its instances then stay
-     *     for a moment, until it has registered them there
+     * @param after the last service that the previous step handled, or empty for the first step
+     * @param max the maximum number of services in this step
+     * @param moves whether the client was asked to move to another node. If so, its instances are
+     *     kept briefly, so that it can register them at the new node.
      */
     record Disconnect(
             ClientId client, Optional<ServiceName> after, int max, boolean moves, long atMillis)
             implements EphemeralCommand {
-        /** Removes the client from all services. */
+        /** Creates a command that removes the client from all services in one step. */
         public Disconnect(ClientId client, long atMillis) {
             this(client, false, atMillis);
         }
 
-        /** Ends the connection for all services. */
+        /** Creates a command that handles all services of the client in one step. */
         public Disconnect(ClientId client, boolean moves, long atMillis) {
             this(client, Optional.empty(), Integer.MAX_VALUE, moves, atMillis);
         }
     }
 
     /**
-     * Marks or removes instances without heartbeats, and removes services that have been empty for
-     * long.
+     * Marks instances whose heartbeats have stopped as unhealthy, or removes them. Also removes
+     * services that have been empty for a long time.
      */
     record Sweep(long atMillis) implements EphemeralCommand {}
 }

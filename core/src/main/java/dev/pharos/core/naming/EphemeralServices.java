@@ -22,31 +22,34 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Ephemeral instances of a {@link NamingState}, by client and service.
+ * The ephemeral instances of a {@link NamingState}, indexed by client and by service.
  *
- * <p>After a restart, the instances of a snapshot are unconfirmed until their clients respond. A
- * client with heartbeats confirms its instances by the next one; without any, they expire after the
- * usual timeout, counted from the restart. A gRPC client returns with a new connection: when it
- * registers the same addresses again, the instances of its old connection are removed. Since such a
- * client may reconnect once more right away, the instances of its first new connection are kept for
- * a moment after it ends. So are those of a client that was asked to move to another node.
+ * <p>After a restart, the instances restored from a snapshot are unconfirmed. An HTTP client
+ * confirms its instances with its next heartbeat. If no heartbeat arrives, they expire after the
+ * usual timeout, counted from the restart.
+ *
+ * <p>A gRPC client comes back with a new connection. When it registers the same addresses again,
+ * the instances of its old connection are removed. Such a client may immediately reconnect a second
+ * time, so its instances are kept briefly after its first new connection ends. The instances of a
+ * client that was asked to move to another node are also kept briefly.
  */
 public final class EphemeralServices {
     /**
-     * Time that a client whose node is gone may take from its first new connection until it has
-     * registered over a second one; nacos-client checks that every 3 s. Unit: milliseconds.
+     * How long instances are kept for a client that has lost its node and then reconnects twice in
+     * a row. The client needs this time to register again over its second connection. The Java
+     * client retries its registrations every 3 s.
      */
     private static final long RETURN_MILLIS = 6_000;
 
     /**
-     * The same for a client that was asked to move, which a proxy may lead back a few times. Unit:
-     * milliseconds.
+     * How long instances are kept for a client that was asked to move to another node. A proxy may
+     * route such a client back to the same node several times.
      */
     private static final long MOVE_MILLIS = 10_000;
 
     /**
-     * Limit of changes in one sweep; a larger one is done in steps, so that other commands are
-     * applied in between.
+     * The maximum number of changes in one sweep. Larger sweeps are split into steps, so that other
+     * commands can run between the steps.
      */
     private static final int CHANGES_MAX = 500;
 
@@ -65,7 +68,10 @@ public final class EphemeralServices {
     private long lastReturnMillis = ClientRegistration.NEVER;
     private long silentUntilMillis = Long.MIN_VALUE;
 
-    /** Registrations whose connections ended with a restart or with another node, by address. */
+    /**
+     * An index, by instance address, of the registrations whose connections were lost in a restart
+     * or in the failure of another node.
+     */
     private static final class OrphanedConnections {
         private final TreeMap<ServiceName, TreeMap<Instance.Address, TreeSet<ClientId>>> all =
                 new TreeMap<>();
@@ -142,8 +148,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Returns the services for which a client has registered instances, in order; only those that
-     * follow {@code after}, if it is present.
+     * Returns the services for which a client has registered instances, in sorted order. If {@code
+     * after} is present, the result starts after that service.
      */
     Stream<ServiceName> servicesOf(ClientId client, Optional<ServiceName> after) {
         TreeSet<ServiceName> names = servicesByClient.getOrDefault(client, new TreeSet<>());
@@ -170,45 +176,52 @@ public final class EphemeralServices {
                 heardMillis);
     }
 
-    /** Sets the listener for changes of ephemeral instances by commands. */
+    /** Sets the listener that is notified when a command changes ephemeral instances. */
     public void setListener(NamingState.RegistrationListener others) {
         registrationListener = others;
     }
 
-    /** Leaves a gap in the order of registrations, because some may be missing here. */
+    /**
+     * Advances the sequence number of registrations by {@code more}, because this node may have
+     * missed some registrations.
+     */
     public void skipOrders(long more) {
         lastOrder += more;
     }
 
     /**
-     * Makes further registrations newer than {@code order}, even if that registration no longer
-     * exists.
+     * Ensures that future registrations get a sequence number above {@code order}, even if the
+     * registration with that number no longer exists.
      */
     public void raiseOrder(long order) {
         lastOrder = Math.max(lastOrder, order);
     }
 
-    /** Begins the time for which registrations from before the restart are kept. */
+    /** Starts the grace period during which registrations from before the restart are kept. */
     public void keepRestored(GracePeriod grace) {
         restartGrace = grace;
         restoredUntilMillis = grace.endMillis(ClientRegistration.NEVER);
     }
 
-    /** Returns whether instances from before the restart are kept only because clients return. */
+    /**
+     * Returns whether the grace period after the restart has been extended because clients are
+     * still reconnecting.
+     */
     public boolean isRestartGraceProlonged(long nowMillis) {
         return nowMillis >= restartGrace.endMillis(ClientRegistration.NEVER)
                 && nowMillis < restoredUntilMillis
                 && !orphans.isEmpty();
     }
 
-    /** Returns when a client of a lost node has last registered again, at any node. */
+    /** Returns the last time when a client of a failed node registered again, at any node. */
     public long lastReturnMillis() {
         return lastReturnMillis;
     }
 
     /**
-     * Notes a return if these instances replace some whose connection was lost with its node. Other
-     * reconnects do not count: one client that flaps would keep every dead instance listed.
+     * Records that a client has come back, if these instances replace instances from a failed or
+     * restarted node. This extends the grace period. Other reconnects are ignored, because a single
+     * flapping client would otherwise keep every dead instance listed.
      */
     private void noteReturn(ServiceState service, List<Instance> instances, long atMillis) {
         if (orphansAt(service, instances).allMatch(orphan -> orphan.disconnected)) {
@@ -221,8 +234,9 @@ public final class EphemeralServices {
     }
 
     /**
-     * Sets the time until which instances without heartbeats stay, unhealthy: other nodes may have
-     * received heartbeats and not forwarded them yet. Unit: milliseconds of the commands' clock.
+     * Keeps instances whose heartbeats have stopped until the given time. They are marked as
+     * unhealthy but not removed, because other nodes may have received heartbeats and not forwarded
+     * them yet. The time is on the same clock as the commands.
      */
     public void keepSilentUntil(long endMillis) {
         silentUntilMillis = endMillis;
@@ -242,8 +256,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Takes over a registration from another node. Like {@link #dropRemote}, does not notify the
-     * listener. Unit: milliseconds of the commands' clock.
+     * Stores a registration that was replicated from another node. Does not notify the listener.
+     * The time is on the same clock as the commands.
      */
     public void adoptRemote(
             ServiceName name,
@@ -267,14 +281,14 @@ public final class EphemeralServices {
         }
     }
 
-    /** Drops a registration that was removed at another node. */
+    /** Removes a registration that another node has removed. Does not notify the listener. */
     public void dropRemote(ServiceName name, ClientId client) {
         removeRegistration(name, client);
     }
 
     /**
-     * Sets the addresses that this node checks for heartbeats. The timeouts of newly assigned ones
-     * start anew.
+     * Sets the addresses whose heartbeats this node checks. Restarts the timeout of each newly
+     * assigned address.
      */
     public void setOwned(Predicate<ClientId> clients, long atMillis) {
         ownedClients = clients;
@@ -294,8 +308,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Restarts all heartbeat timeouts, because no heartbeat could arrive for a while. Unit:
-     * milliseconds of the commands' clock.
+     * Restarts all heartbeat timeouts. Call this after a period in which heartbeats could not
+     * arrive. The time is on the same clock as the commands.
      */
     public void restartTimeouts(long atMillis) {
         for (ServiceState service : services.values()) {
@@ -306,8 +320,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Returns whether this node itself has received a heartbeat so recently that the address must
-     * be healthy.
+     * Returns whether this node has directly received a heartbeat from the address within its
+     * timeout.
      */
     public boolean isAliveHere(ServiceName name, ClientId client, long nowMillis) {
         ServiceState service = services.get(name);
@@ -318,8 +332,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Returns whether no heartbeat of an address has arrived, and its timeout was not restarted,
-     * since {@code sinceMillis}.
+     * Returns whether the heartbeat timeout of an address started before {@code sinceMillis}. This
+     * means that no heartbeat has arrived since then.
      */
     public boolean isSilentSince(ServiceName name, ClientId client, long sinceMillis) {
         return find(name, client)
@@ -328,8 +342,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Returns whether the client's connection has ended, so that a client that registers the same
-     * address takes it over.
+     * Returns whether the connection of a registration has ended. A client that registers the same
+     * address replaces such an orphaned registration.
      */
     public boolean isOrphaned(ServiceName name, ClientId client) {
         return find(name, client).filter(ClientRegistration::isOrphaned).isPresent();
@@ -340,13 +354,16 @@ public final class EphemeralServices {
                 .flatMap(service -> Optional.ofNullable(service.ephemeral.get(client)));
     }
 
-    /** Returns the number of addresses on this node that send heartbeats, each counted once. */
+    /** Returns the number of distinct addresses on this node that send heartbeats. */
     public int heartbeatClients() {
         return Math.toIntExact(
                 servicesByClient.keySet().stream().filter(ClientId::isEphemeralAddress).count());
     }
 
-    /** Returns what each client has registered, in the order of their first registrations. */
+    /**
+     * Returns the registrations of all clients. Clients are ordered by the time of their first
+     * registration.
+     */
     public List<PublishedService> published() {
         List<PublishedService> published = new ArrayList<>();
         servicesByClient.forEach(
@@ -406,9 +423,10 @@ public final class EphemeralServices {
     }
 
     /**
-     * Returns whether a connection repeats its registration, and no other client has one at these
-     * addresses; then other nodes need not hear of it. An address with heartbeats always registers
-     * anew, because another node may be removing it.
+     * Returns whether a gRPC connection is repeating an unchanged registration, and no other client
+     * has registered the same addresses. Such a registration does not have to be replicated. A
+     * registration with heartbeats never counts as repeated, because another node may be removing
+     * it at the same time.
      */
     private boolean isRepeated(ServiceState service, ClientRegistration known, Register register) {
         return !register.sendsHeartbeats()
@@ -462,7 +480,10 @@ public final class EphemeralServices {
         changed.add(service.name);
     }
 
-    /** Removes a registration whose connection has ended, unless its client is expected back. */
+    /**
+     * Removes a registration whose connection has ended. If the client is expected to reconnect,
+     * keeps the registration briefly instead.
+     */
     private void endConnection(Disconnect disconnect, ServiceName name) {
         ServiceState service = service(name);
         ClientRegistration registration = service.ephemeral.get(disconnect.client());
@@ -509,8 +530,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Removes what ended connections had registered at these addresses, because their clients have
-     * returned. Returns whether there was any.
+     * Removes the instances that ended connections had registered at these addresses, because their
+     * clients have reconnected. Returns whether any instance was removed.
      */
     private boolean removeOrphans(ServiceName name, List<Instance.Address> addresses) {
         ServiceState service = services.get(name);
@@ -561,7 +582,7 @@ public final class EphemeralServices {
         return NamingOutcome.DONE;
     }
 
-    /** Returns whether the last sweep was complete. */
+    /** Returns whether the last sweep finished without reaching its limit of changes. */
     boolean isSweepComplete() {
         return sweptChanges < CHANGES_MAX;
     }
@@ -613,8 +634,9 @@ public final class EphemeralServices {
     }
 
     /**
-     * Returns whether the client of an ended connection has registered all addresses again at a
-     * node that did not know of that end yet, and so did not remove them.
+     * Returns whether a newer connection has registered the same instances as the ended connection.
+     * This happens if the client reconnected to a node that did not yet know that the old
+     * connection had ended. That node then did not remove the old registration.
      */
     private static boolean isTakenOver(ServiceState service, ClientRegistration left) {
         if (left.keptUntilMillis == ClientRegistration.NEVER || !service.isShared(left)) {

@@ -1,22 +1,29 @@
 package dev.pharos.core.naming;
 
 /**
- * Time for which the instances of ended connections stay visible, because their clients are
- * expected back. Thousands of clients take longer to return than a few, so it goes on while they
- * keep returning.
+ * The period during which the instances of ended connections stay visible, so that their clients
+ * can reconnect. The period is extended while clients keep reconnecting, because thousands of
+ * clients need more time than a few.
  *
- * <p>Unit: milliseconds of one clock.
+ * <p>All times are in milliseconds on the same clock.
  */
 public record GracePeriod(long startMillis, long lengthMillis) {
-    /** Earlier than any time of the clock. */
+    /** A time that is earlier than any time of the clock. */
     public static final long NEVER = Long.MIN_VALUE / 2;
 
-    /** It ends when no client has returned for this part of its length. */
+    /**
+     * An extended period ends when no client has reconnected for {@code lengthMillis /
+     * QUIET_DIVISOR}.
+     */
     private static final int QUIET_DIVISOR = 3;
 
     private static final int LENGTHS_MAX = 10;
 
-    /** Returns its end, given when a client has last returned before it was over. */
+    /**
+     * Returns the time when the period ends.
+     *
+     * @param lastReturnMillis the last time when a client reconnected during the period
+     */
     public long endMillis(long lastReturnMillis) {
         return Math.clamp(
                 lastReturnMillis + lengthMillis / QUIET_DIVISOR,

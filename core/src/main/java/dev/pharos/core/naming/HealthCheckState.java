@@ -3,37 +3,37 @@ package dev.pharos.core.naming;
 import java.util.Optional;
 
 /**
- * State of the active health checks of a persistent instance, and the time until the next one.
- * Health changes after several equal results in a row, or at once when the connection is refused.
+ * The state of the active health checks of a persistent instance. The health changes after several
+ * equal results in a row, or immediately if the connection is refused.
  *
- * <p>Source: the active checks of Nacos 1.1–2.5 with their standard parameters (golden
+ * <p>Nacos 1.1–2.5 do the same with their default parameters (see the golden test
  * 13-naming-v1-persistent/list-after-check).
  *
- * @param intervalMillis the pause before the next check; a moving average that approaches the
- *     response time. Unit: milliseconds
- * @param alive whether the latest results were successful
- * @param repeats number of equal results in a row; a refused connection counts as enough
+ * @param intervalMillis the pause before the next check, which is a moving average of the response
+ *     time
+ * @param alive whether the latest check succeeded
+ * @param repeats the number of equal results in a row. A refused connection sets it to the maximum.
  */
 public record HealthCheckState(double intervalMillis, boolean alive, int repeats) {
-    /** Above every threshold that settings allow. */
+    /** The upper limit for {@code repeats}. No threshold setting can exceed it. */
     private static final int REPEATS_MAX = 1000;
 
     /** Result of one check. */
     public enum Result {
         /** The instance responded correctly. */
         ALIVE,
-        /** No response in time, or a response that proves nothing. */
+        /** The check timed out, or the response was inconclusive. */
         NO_RESPONSE,
-        /** The instance certainly does not serve. */
+        /** The instance is certainly down, for example because it refused the connection. */
         REFUSED,
         /** The address is outside the allowed networks, so nothing was sent. */
         NOT_ALLOWED
     }
 
     /**
-     * Bounds of the check interval, and how fast it follows the response time.
+     * The bounds of the check interval, and how fast the interval adapts to the response time.
      *
-     * @param smoothing weight of the previous interval in the moving average; 0 to 1
+     * @param smoothing the weight of the previous interval in the moving average, from 0 to 1
      */
     public record IntervalBounds(int minMillis, int maxMillis, double smoothing) {
         private static final int INTERVAL_MIN_MILLIS = 500;
@@ -51,10 +51,10 @@ public record HealthCheckState(double intervalMillis, boolean alive, int repeats
     }
 
     /**
-     * Settings of all health checks; operators may change them while the node runs.
+     * The settings of all health checks. Operators can change them while the node runs.
      *
-     * @param enabled if false, no checks are made and instances keep their last known health
-     * @param threshold number of equal results in a row that change the health; 1 to 1000
+     * @param enabled whether checks run. If false, instances keep their last known health.
+     * @param threshold the number of equal results in a row that changes the health, from 1 to 1000
      */
     public record Settings(
             boolean enabled,
@@ -70,7 +70,7 @@ public record HealthCheckState(double intervalMillis, boolean alive, int repeats
             threshold = Math.clamp(threshold, 1, REPEATS_MAX);
         }
 
-        /** Returns the interval bounds for a type of check, by its name in the API. */
+        /** Returns the interval bounds for a type of check, such as {@code HTTP}. */
         public IntervalBounds intervals(String type) {
             return switch (type) {
                 case "HTTP" -> http;
@@ -80,7 +80,11 @@ public record HealthCheckState(double intervalMillis, boolean alive, int repeats
         }
     }
 
-    /** Returns the state before the first check. Unit: milliseconds until that check. */
+    /**
+     * Returns the state before the first check.
+     *
+     * @param firstMillis the delay before the first check
+     */
     public static HealthCheckState initial(double firstMillis) {
         return new HealthCheckState(firstMillis, false, 0);
     }
@@ -98,7 +102,10 @@ public record HealthCheckState(double intervalMillis, boolean alive, int repeats
         return new HealthCheckState(bounded, succeeded, now);
     }
 
-    /** Returns the health, or empty before {@code threshold} equal results in a row. */
+    /**
+     * Returns whether the instance is healthy, or empty if there are fewer than {@code threshold}
+     * equal results in a row.
+     */
     public Optional<Boolean> health(int threshold) {
         return repeats >= threshold ? Optional.of(alive) : Optional.empty();
     }

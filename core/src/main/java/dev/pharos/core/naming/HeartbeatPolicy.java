@@ -3,11 +3,12 @@ package dev.pharos.core.naming;
 import java.util.Map;
 
 /**
- * Heartbeat interval of an instance, and the silence after which it becomes unhealthy or is
- * removed.
+ * The heartbeat interval of an instance, and the timeouts after which the instance becomes
+ * unhealthy or is removed.
  *
- * <p>Unit: milliseconds. Source: the reserved metadata keys of Nacos 1.x–3.x (golden
- * 10-naming-v1-instance/md-preserved); a value that is not all digits means the default.
+ * <p>An instance sets these values with the reserved metadata keys of Nacos 1.x–3.x (see the golden
+ * test 10-naming-v1-instance/md-preserved). If a value contains anything but digits, the default is
+ * used.
  */
 public record HeartbeatPolicy(long intervalMillis, long timeoutMillis, long removalMillis) {
     public static final String INTERVAL_KEY = "preserved.heart.beat.interval";
@@ -42,7 +43,7 @@ public record HeartbeatPolicy(long intervalMillis, long timeoutMillis, long remo
                 || metadata.containsKey(REMOVAL_KEY);
     }
 
-    /** Returns the state at {@code nowMillis}. Unit: milliseconds of the same clock. */
+    /** Returns the status at {@code nowMillis}. Both times must come from the same clock. */
     public Status status(long lastHeardMillis, long nowMillis) {
         long silent = nowMillis - lastHeardMillis;
         if (silent > removalMillis) {
@@ -51,7 +52,7 @@ public record HeartbeatPolicy(long intervalMillis, long timeoutMillis, long remo
         return silent > timeoutMillis ? Status.UNHEALTHY : Status.HEALTHY;
     }
 
-    /** Returns whether an instance that keeps this interval can stay healthy. */
+    /** Returns whether the heartbeat interval is short enough to meet both timeouts. */
     public boolean isConsistent() {
         return intervalMillis <= timeoutMillis && intervalMillis <= removalMillis;
     }

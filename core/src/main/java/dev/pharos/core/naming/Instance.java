@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Instance of a service.
+ * An instance of a service.
  *
- * @param cluster name of the {@link InstanceCluster} inside the service
- * @param weight share of the load, 0 to 10,000
- * @param metadata in the order of its keys
- * @param id as shown to clients; it must not change while the instance is registered
+ * @param cluster the name of the {@link InstanceCluster} inside the service
+ * @param weight the relative share of the load, from 0 to 10,000
+ * @param metadata the metadata, sorted by key
+ * @param id the id that clients see. It must not change while the instance is registered.
  */
 public record Instance(
         String ip,
@@ -49,7 +49,10 @@ public record Instance(
                 defaultId(ip, port, DEFAULT_CLUSTER, service));
     }
 
-    /** Returns the default id. Source: golden 10-naming-v1-instance/reg-min-query and list-min. */
+    /**
+     * Returns the default instance id, in the same format as Nacos (see the golden test
+     * 10-naming-v1-instance/reg-min-query and list-min).
+     */
     public static String defaultId(String ip, int port, String cluster, ServiceName service) {
         return ip + "#" + port + "#" + cluster + "#" + service.grouped();
     }
@@ -94,7 +97,9 @@ public record Instance(
         return new Address(ip, port, cluster);
     }
 
-    /** Address of an instance inside a service. At most one instance is visible at each. */
+    /**
+     * The address of an instance inside a service. At most one instance is visible at each address.
+     */
     public record Address(String ip, int port, String cluster) implements Comparable<Address> {
         @Override
         public int compareTo(Address other) {
@@ -107,7 +112,8 @@ public record Instance(
         }
 
         /**
-         * Returns the part of a log line that lists addresses; of more than three, their number.
+         * Formats addresses for a log line. If there are more than three addresses, only their
+         * number is shown.
          */
         static String listed(List<Address> all) {
             return " instance="

@@ -6,10 +6,10 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Named group of instances inside a service, with the settings of their health checks.
+ * A named group of instances inside a service, with the settings of their health checks.
  *
- * @param checker type and parameters of the health check
- * @param checkPort port to check unless {@code useInstancePort} is set
+ * @param checker the type and parameters of the health check
+ * @param checkPort the port to check, unless {@code useInstancePort} is set
  */
 public record InstanceCluster(
         String name,
@@ -32,13 +32,16 @@ public record InstanceCluster(
                 + MemorySize.of(metadata);
     }
 
-    /** Returns a cluster with the default health check: TCP at the port of each instance. */
+    /**
+     * Returns a cluster with the default health check, which opens a TCP connection to the port of
+     * each instance.
+     */
     public static InstanceCluster withDefaults(String name) {
         return new InstanceCluster(
                 name, HealthChecker.TCP, DEFAULT_CHECK_PORT, true, new TreeMap<>());
     }
 
-    /** Type of a health check with its parameters, under their names on the wire. */
+    /** The type and the parameters of a health check. Both use the same names as the API. */
     public record HealthChecker(String type, NavigableMap<String, String> properties) {
         public static final HealthChecker TCP = new HealthChecker("TCP", new TreeMap<>());
         public static final HealthChecker NONE = new HealthChecker("NONE", new TreeMap<>());

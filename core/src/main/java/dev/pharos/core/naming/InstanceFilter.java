@@ -5,20 +5,24 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Selects the instances that a client sees: enabled ones of its clusters, and also unhealthy ones
- * if too few are healthy (protection threshold).
+ * Selects the instances that a client sees. These are the enabled instances in the requested
+ * clusters. If the share of healthy instances is at or below the protection threshold, unhealthy
+ * instances are reported as healthy.
  *
- * <p>Source: Nacos 2.5.1 (golden 10-naming-v1-instance/flag-list*, 12-naming-v1-service): a request
- * for healthy instances drops the others before the threshold is checked, and only explicitly
- * created services have a threshold.
+ * <p>If the client asks for healthy instances only, unhealthy instances are dropped before the
+ * threshold is checked. Only explicitly created services have a threshold. Nacos 2.5.1 does the
+ * same (see the golden test 10-naming-v1-instance/flag-list*, 12-naming-v1-service).
  *
- * @param clusters names separated by commas, as on the wire; blank selects all
+ * @param clusters the cluster names separated by commas, or a blank string for all clusters
  */
 public record InstanceFilter(String clusters, boolean healthyOnly) {
     public static final InstanceFilter ALL = new InstanceFilter("", false);
 
     /**
-     * Selected instances, and whether unhealthy ones are shown as healthy because of the threshold.
+     * The result of the filter.
+     *
+     * @param isProtected whether unhealthy instances are reported as healthy because of the
+     *     protection threshold
      */
     public record Selected(List<Instance> instances, boolean isProtected) {}
 

@@ -9,11 +9,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Visible instances of a service by address. It is updated with each change, so that a change costs
- * no more in a large service than in a small one.
+ * An index of the visible instances of a service, by address. The index is updated incrementally,
+ * so a change is about as cheap in a large service as in a small service.
  *
- * <p>If several clients have registered an address, the newest registration is visible, and a
- * persistent instance hides them all. Overrides are applied here.
+ * <p>If several clients have registered the same address, the newest registration is visible. A
+ * persistent instance hides all ephemeral instances at its address. The index also applies the
+ * overrides.
  */
 final class InstanceIndex {
     private final ServiceState service;
@@ -35,7 +36,10 @@ final class InstanceIndex {
         service.persistent.values().forEach(instance -> refresh(instance.address()));
     }
 
-    /** Adds the instances of a client, or replaces those at the same addresses. */
+    /**
+     * Adds the instances of a client. They replace any instances that the same client had at the
+     * same addresses.
+     */
     void add(ClientId client, ClientRegistration registration) {
         if (!registration.hidden) {
             for (Instance instance : registration.instances) {

@@ -12,24 +12,30 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Instances of a service at one moment, in the order in which clients get them: ephemeral ones,
- * then persistent ones. Immutable. Successive lists of a service share their unchanged parts.
+ * An immutable list of the instances of a service. Ephemeral instances come before persistent
+ * instances, and clients get them in this order. Successive lists of a service share their
+ * unchanged parts.
  */
 public final class InstanceList extends AbstractList<Instance> {
-    /** Ephemeral instances if a single client has registered them all, in its order. */
+    /**
+     * The ephemeral instances in the order of registration. Used only if a single client has
+     * registered all of them.
+     */
     private final List<Instance> published;
 
-    /** Ephemeral instances if several clients have registered some. */
+    /**
+     * The ephemeral instances by address. Used only if several clients have registered instances.
+     */
     private final ImmutableTreeMap<Instance.Address, Instance> ephemeral;
 
     private final ImmutableTreeMap<ClientId, Instance> persistent;
     private final int healthy;
 
     /**
-     * Instances in which two lists differ.
+     * The instances that differ between two lists.
      *
-     * @param before in the earlier list; absent for an added instance
-     * @param after in the later list; absent for a removed instance
+     * @param before the removed and changed instances, as they are in the earlier list
+     * @param after the added and changed instances, as they are in the later list
      */
     public record Difference(
             Map<Instance.Address, Instance> before, Map<Instance.Address, Instance> after) {}
@@ -51,7 +57,11 @@ public final class InstanceList extends AbstractList<Instance> {
                 : of(List.copyOf(instances), ImmutableTreeMap.empty(), 0);
     }
 
-    /** {@code healthy}: number of healthy persistent instances. */
+    /**
+     * Creates a list whose ephemeral instances come from a single client.
+     *
+     * @param healthy the number of healthy persistent instances
+     */
     static InstanceList of(
             List<Instance> published,
             ImmutableTreeMap<ClientId, Instance> persistent,
@@ -63,7 +73,11 @@ public final class InstanceList extends AbstractList<Instance> {
         return new InstanceList(published, ImmutableTreeMap.empty(), persistent, all);
     }
 
-    /** {@code healthy}: number of healthy instances. */
+    /**
+     * Creates a list whose ephemeral instances come from several clients.
+     *
+     * @param healthy the total number of healthy instances
+     */
     static InstanceList of(
             ImmutableTreeMap<Instance.Address, Instance> ephemeral,
             ImmutableTreeMap<ClientId, Instance> persistent,
@@ -136,7 +150,10 @@ public final class InstanceList extends AbstractList<Instance> {
                         .filter(instance -> instance.isAt(ip, port, cluster));
     }
 
-    /** Finds an ephemeral instance at an address in any cluster, as quickly as {@link #find}. */
+    /**
+     * Finds an ephemeral instance by IP address and port, in any cluster. This is as fast as {@link
+     * #find}.
+     */
     public Optional<Instance> findEphemeral(String ip, int port) {
         return Stream.concat(
                         published.stream(),
@@ -146,14 +163,17 @@ public final class InstanceList extends AbstractList<Instance> {
                 .findFirst();
     }
 
-    /** Returns whether a later list has the same instances, by the parts that the two share. */
+    /**
+     * Returns whether a later list has the same instances. The check is fast, because it compares
+     * the trees by identity. So it may return false for equal lists.
+     */
     boolean sharesAllWith(InstanceList later) {
         return ephemeral == later.ephemeral
                 && persistent == later.persistent
                 && published.equals(later.published);
     }
 
-    /** Compares this list with a later one of the same service. */
+    /** Compares this list with a later list of the same service. */
     public Difference differenceTo(InstanceList later) {
         Map<Instance.Address, Instance> before = new LinkedHashMap<>();
         Map<Instance.Address, Instance> after = new LinkedHashMap<>();

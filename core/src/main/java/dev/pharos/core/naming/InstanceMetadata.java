@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Immutable metadata of an instance, in the order of its keys. An array takes a fraction of the
- * memory of a tree, and many instances have the same metadata, or the same keys.
+ * The immutable metadata of an instance, sorted by key. To save memory, it is stored in arrays
+ * instead of a tree, and instances share equal metadata and equal keys.
  */
 final class InstanceMetadata extends AbstractMap<String, String> {
     private static final long SHARED_BYTES_MAX = 1 << 10;

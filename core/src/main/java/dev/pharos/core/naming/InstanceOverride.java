@@ -7,27 +7,30 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Operator's changes of an instance, applied over what its client registers. They outlive the
- * registration: a disabled instance stays disabled when it registers again.
+ * The changes that an operator has made to an instance. They take precedence over the values that
+ * the client registers. They also outlive the registration, so a disabled instance stays disabled
+ * when it registers again.
  *
- * @param metadata replaces the client's values key by key
+ * @param metadata the entries that replace the client's metadata entries with the same keys
  */
 public record InstanceOverride(
         Optional<Boolean> enabled, Optional<Double> weight, NavigableMap<String, String> metadata) {
     public static final InstanceOverride NONE =
             new InstanceOverride(Optional.empty(), Optional.empty(), new TreeMap<>());
 
-    /** Override that only disables an instance. */
+    /** An override that disables an instance and changes nothing else. */
     static final InstanceOverride DISABLED =
             new InstanceOverride(Optional.of(false), Optional.empty(), new TreeMap<>());
 
     /**
-     * How long overrides are kept for addresses without an instance.
+     * How long an override is kept after its instance is gone.
      *
-     * @param idleMillis for overrides that disable an instance
-     * @param graceMillis for all others; shorter, because another client may get the address
-     * @param idleMax limit of kept overrides that disable an instance, for each service; beyond it,
-     *     the longest unused ones are only kept for {@code graceMillis}
+     * @param idleMillis the time for an override that disables an instance
+     * @param graceMillis the time for any other override. It is shorter, because another client may
+     *     reuse the address.
+     * @param idleMax the maximum number of disabling overrides per service that are kept for {@code
+     *     idleMillis}. Beyond this limit, the overrides that have been unused the longest are kept
+     *     only for {@code graceMillis}.
      */
     public record Retention(long idleMillis, long graceMillis, int idleMax) {}
 
@@ -56,7 +59,7 @@ public record InstanceOverride(
         return !enabled.orElse(true);
     }
 
-    /** Returns the memory used, including the address. */
+    /** Returns the memory that the override and its address use. */
     public long bytes() {
         return 4 * MemorySize.NODE + MemorySize.of(metadata);
     }

@@ -4,7 +4,7 @@ import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import java.util.Optional;
 
-/** Result of a command. */
+/** The result of a naming command. */
 public sealed interface NamingOutcome extends Outcome {
     NamingOutcome DONE = new Done();
 

@@ -3,10 +3,11 @@ package dev.pharos.core.naming;
 import java.util.Optional;
 
 /**
- * Setting of all naming, which operators change at run time. Some belong to features of Nacos that
- * Pharos lacks; they are only stored and shown.
+ * A setting of the service registry that operators can change at run time. Some settings belong to
+ * Nacos features that Pharos does not have, and are only stored and shown.
  *
- * <p>Source: the entries of {@code /v1/ns/operator/switches} (golden 16-naming-v1-operator/sw-*).
+ * <p>The settings are the entries of Nacos' {@code /v1/ns/operator/switches} (see the golden test
+ * 16-naming-v1-operator/sw-*).
  */
 public enum NamingSetting {
     MASTERS("masters", "null", NamingSettingType.TEXT),
@@ -67,8 +68,8 @@ public enum NamingSetting {
     }
 
     /**
-     * Returns the name on the wire, on disk and in the log. It must never be reused for another
-     * setting.
+     * Returns the name that is used in the API, on disk and in the log. A name must never be reused
+     * for another setting.
      */
     public String wireName() {
         return wireName;
@@ -79,17 +80,20 @@ public enum NamingSetting {
         return initial;
     }
 
-    /** Parses a value, and returns it in its normal form; empty if it is invalid. */
+    /** Returns the normalized form of a value, or empty if the value is invalid. */
     public Optional<String> parse(String value) {
         return type.parse(value, min);
     }
 
-    /** Describes valid values. */
+    /** Returns a description of the valid values, for error messages. */
     public String expected() {
         return type.expected(min);
     }
 
-    /** Returns the log line of a change, which notes if this setting is only stored. */
+    /**
+     * Returns the log line for a change of this setting. If the setting has no effect in Pharos,
+     * the line mentions that.
+     */
     public String line(String value) {
         boolean hasEffect =
                 switch (this) {
@@ -110,7 +114,7 @@ public enum NamingSetting {
         return "set-switch " + wireName + "=" + value + (hasEffect ? "" : " (without effect here)");
     }
 
-    /** Finds a setting by its name on the wire. */
+    /** Finds a setting by its name in the API. */
     public static Optional<NamingSetting> find(String wireName) {
         for (NamingSetting one : values()) {
             if (one.wireName.equals(wireName)) {

@@ -9,20 +9,20 @@ import java.util.regex.Pattern;
 /** Format of a setting's value. */
 enum NamingSettingType {
     TEXT,
-    /** Every value other than a yes means no. */
+    /** A boolean. Every value other than {@code true} means false. */
     FLAG,
     WHOLE_NUMBER,
     SHARE,
     VERSION,
-    /** In the form that {@link #text} returns. */
+    /** The interval bounds of a health check, in the format that {@link #text} returns. */
     CHECK_INTERVALS,
-    /** Path prefixes with a status code each; a blank text contains none. */
+    /** A comma-separated list of {@code prefix:status} entries. A blank text is an empty list. */
     PATH_STATUSES;
 
     private static final Pattern NUMBERS = Pattern.compile("[0-9]{1,9}(\\.[0-9]{1,9}){2}");
     private static final Pattern LIMIT = Pattern.compile("[^:,]+:[2-5][0-9]{2}");
 
-    /** Parses a value, and returns it in its normal form; empty if it is invalid. */
+    /** Returns the normalized form of a value, or empty if the value is invalid. */
     Optional<String> parse(String text, long least) {
         return switch (this) {
             case TEXT -> Optional.of(text);
@@ -44,14 +44,14 @@ enum NamingSettingType {
 
     String expected(long least) {
         return switch (this) {
-            case TEXT -> "a text";
+            case TEXT -> "any text";
             case FLAG -> "true or false";
-            case WHOLE_NUMBER -> "a whole number from " + least + " on";
-            case SHARE -> "more than 0, at most 1";
+            case WHOLE_NUMBER -> "a whole number, " + least + " or greater";
+            case SHARE -> "a number greater than 0 and at most 1";
             case VERSION -> "a version like 1.0.0";
             case CHECK_INTERVALS ->
-                    "the shortest and the longest pause in milliseconds, and a factor";
-            case PATH_STATUSES -> "prefix:status, with commas between, or null";
+                    "the minimum and the maximum interval in milliseconds, and a smoothing factor";
+            case PATH_STATUSES -> "a comma-separated list of prefix:status entries, or null";
         };
     }
 

@@ -8,9 +8,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Values of all naming settings at one moment.
+ * The immutable values of all naming settings.
  *
- * @param set changed settings; the others have their defaults
+ * @param set the settings that were changed. All other settings have their default values.
  */
 public record NamingSettings(NavigableMap<NamingSetting, String> set) {
     public static final NamingSettings INITIAL = new NamingSettings(new TreeMap<>());
@@ -32,7 +32,7 @@ public record NamingSettings(NavigableMap<NamingSetting, String> set) {
         return new NamingSettings(now);
     }
 
-    /** Returns a copy in which the changed settings of {@code others} win. */
+    /** Returns a copy in which the changed settings of {@code others} take precedence. */
     NamingSettings overriddenBy(NamingSettings others) {
         NavigableMap<NamingSetting, String> both = new TreeMap<>(set);
         both.putAll(others.set);
@@ -40,7 +40,8 @@ public record NamingSettings(NavigableMap<NamingSetting, String> set) {
     }
 
     /**
-     * Returns the value of a setting; the default if the value is in a format of another version.
+     * Returns the value of a setting. Returns the default if this release cannot parse the stored
+     * value, which another release may have written.
      */
     public String text(NamingSetting setting) {
         String value = set.get(setting);
@@ -60,21 +61,20 @@ public record NamingSettings(NavigableMap<NamingSetting, String> set) {
     }
 
     /**
-     * Returns status codes by path prefix; requests to such paths are answered with the status
-     * alone.
+     * Returns the HTTP status for each limited path prefix. A request to such a path is not
+     * processed, and gets only that status.
      */
     public Map<String, Integer> pathStatuses() {
         Map<String, Integer> limits = new LinkedHashMap<>();
         for (String limit : text(NamingSetting.LIMITED_PATHS).split(",", -1)) {
             int colon = limit.indexOf(':');
-            if (colon > 0) { // a blank value is parsed as one empty entry
+            if (colon > 0) { // splitting a blank value gives one empty entry
                 limits.put(limit.substring(0, colon), Integer.parseInt(limit.substring(colon + 1)));
             }
         }
         return limits;
     }
 
-    /** Returns the settings of health checks. */
     public HealthCheckState.Settings healthChecks() {
         return new HealthCheckState.Settings(
                 isOn(NamingSetting.HEALTH_CHECKS),

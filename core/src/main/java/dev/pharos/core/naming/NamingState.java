@@ -14,16 +14,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * State of all services and instances. A state machine applies commands to it, one at a time, and
- * then publishes new views of the services that they changed.
+ * The state of all services and instances. A state machine applies commands to it, one at a time,
+ * and then publishes new views of the changed services.
  *
- * <p>It consists of ephemeral and durable state. Commands for the durable state never depend on the
- * ephemeral one, so nodes with different clients reach the same durable state.
+ * <p>The state has an ephemeral part and a durable part. Durable commands never depend on the
+ * ephemeral part, so nodes with different clients still reach the same durable state.
  */
 public final class NamingState {
     /**
-     * Maximum size of a command that removes overrides, because the log limits the size of an
-     * entry.
+     * The maximum size of a command that removes overrides. The limit exists because the replicated
+     * log limits the size of an entry.
      */
     private static final int OVERRIDES_MAX_BYTES = 1 << 20;
 
@@ -40,13 +40,13 @@ public final class NamingState {
     private final long emptyServiceMillis;
     private int removedServices;
 
-    /** Durable state at one moment, as stored in snapshots. */
+    /** The durable state, as a snapshot stores it. */
     public record Snapshot(List<DurableService> services, NamingSettings settings) {
         /**
-         * Durable state of one service.
+         * The durable state of one service.
          *
-         * @param created whether the service was created explicitly, so that it exists without
-         *     instances
+         * @param created whether the service was created explicitly. Such a service exists even
+         *     without instances.
          */
         public record DurableService(
                 ServiceName name,
@@ -71,8 +71,8 @@ public final class NamingState {
     }
 
     /**
-     * Ephemeral instances at one moment, without their heartbeat timers. A restarted node shows
-     * them until their clients have returned.
+     * A snapshot of the ephemeral instances, without their heartbeat timers. A restarted node
+     * serves these instances until their clients have reconnected.
      */
     public record Registrations(List<ServiceRegistrations> services) {
         /** Registrations for one service, ordered from the oldest to the newest. */
@@ -83,10 +83,11 @@ public final class NamingState {
         }
 
         /**
-         * Instances that one client has registered for a service.
+         * The instances that one client has registered for a service.
          *
-         * @param order counts registrations, equally on all nodes; if two clients have registered
-         *     the same address, the one with the higher number is visible
+         * @param order the sequence number of the registration, which is the same on all nodes. If
+         *     two clients have registered the same address, the registration with the higher number
+         *     is visible.
          */
         public record Registration(
                 ClientId client, boolean sendsHeartbeats, List<Instance> instances, long order) {
@@ -101,37 +102,40 @@ public final class NamingState {
     }
 
     /**
-     * Listener for changes of ephemeral instances by commands, which are replicated to other nodes.
+     * A listener that is notified when a command changes ephemeral instances, so that the change
+     * can be replicated to other nodes.
      */
     public interface RegistrationListener {
         /**
-         * The registration of a client for a service was changed or removed.
+         * Called when the registration of a client for a service has been changed or removed.
          *
-         * @param silent whether it was removed because heartbeats are missing
+         * @param silent whether the registration was removed because its heartbeats stopped
          */
         void changed(ServiceName service, ClientId client, boolean silent);
     }
 
     /**
-     * Local status of a registration that was made at another node.
+     * The status on this node of a registration that was made at another node.
      *
-     * @param unconfirmed whether a client that registers the same address takes it over
-     * @param hidden whether it is kept but invisible
-     * @param owned whether this node decides when it expires
-     * @param disconnected whether its node has seen the connection end
+     * @param unconfirmed whether a client that registers the same address replaces the registration
+     * @param hidden whether the registration is stored but hidden from readers
+     * @param owned whether this node decides when the registration expires
+     * @param disconnected whether the client's node has seen the connection end
      */
     public record RegistrationStatus(
             boolean unconfirmed, boolean hidden, boolean owned, boolean disconnected) {}
 
     /**
-     * Heartbeats of an address. Unit: milliseconds of the commands' clock.
+     * The heartbeat times of an address, on the same clock as the commands.
      *
-     * @param silentSinceMillis the start of its timeout
-     * @param receivedMillis its last heartbeat or registration that has reached this node
+     * @param silentSinceMillis the time when the current heartbeat timeout started
+     * @param receivedMillis the time when this node last received a heartbeat or a registration
+     *     from the address
      */
     public record Heartbeats(long silentSinceMillis, Optional<Long> receivedMillis) {
         /**
-         * Returns false if the timeout began with something else, such as the start of the node.
+         * Returns whether the current timeout started with a request from the client. Returns false
+         * if something else started it, such as a restart of the node.
          */
         public boolean isSilentSinceContact() {
             return receivedMillis.equals(Optional.of(silentSinceMillis));
@@ -141,10 +145,10 @@ public final class NamingState {
     /**
      * Creates an empty state.
      *
-     * @param emptyServiceMillis time after which a service without instances is removed, unless it
-     *     was created explicitly
-     * @param removesExpired whether instances without heartbeats are removed in the end; otherwise
-     *     they stay, unhealthy
+     * @param emptyServiceMillis the time after which a service without instances is removed, unless
+     *     it was created explicitly
+     * @param removesExpired whether instances are eventually removed when their heartbeats stop. If
+     *     false, they stay listed as unhealthy.
      */
     public NamingState(long emptyServiceMillis, boolean removesExpired) {
         this.emptyServiceMillis = emptyServiceMillis;
@@ -168,22 +172,25 @@ public final class NamingState {
         return persistentServices.snapshot();
     }
 
-    /** Replaces the durable state by a snapshot; ephemeral instances stay. */
+    /** Replaces the durable state with a snapshot. Ephemeral instances are not affected. */
     public void restore(Snapshot snapshot) {
         persistentServices.restore(snapshot);
     }
 
-    /** Returns the naming settings in force on this node. */
+    /** Returns the naming settings that are in effect on this node. */
     public NamingSettings settings() {
         return persistentServices.settings().current();
     }
 
-    /** Changes a setting of this node only; not durable. */
+    /** Changes a setting on this node only. The change is lost when the node restarts. */
     public void setLocally(NamingSetting setting, String value) {
         persistentServices.settings().setLocally(setting, value);
     }
 
-    /** Returns the ephemeral part; its commands go through {@link #apply(EphemeralCommand)}. */
+    /**
+     * Returns the ephemeral part of the state. Use {@link #apply(EphemeralCommand)} to apply
+     * commands to it.
+     */
     public EphemeralServices ephemeral() {
         return ephemeralServices;
     }
@@ -194,16 +201,16 @@ public final class NamingState {
     }
 
     /**
-     * Returns whether the last {@link EphemeralCommand.Sweep} was complete. If not, it must be
-     * applied again, after other waiting commands.
+     * Returns whether the last {@link EphemeralCommand.Sweep} finished all its work. If not, the
+     * caller must apply another sweep after the commands that are waiting.
      */
     public boolean isSweepComplete() {
         return ephemeralServices.isSweepComplete() && removedServices < REMOVED_SERVICES_MAX;
     }
 
     /**
-     * Returns the last service that a client is removed from by this step; empty if it is the final
-     * step.
+     * Returns the last service that this step of a disconnect handles, or empty if no further step
+     * is needed.
      */
     public Optional<ServiceName> lastServiceOf(EphemeralCommand.Disconnect part) {
         List<ServiceName> names =
@@ -224,15 +231,18 @@ public final class NamingState {
     }
 
     /**
-     * Returns when the addresses with heartbeats were last heard that have been removed from a
-     * service since the last call.
+     * Returns the heartbeat times of the addresses that have been removed from a service since the
+     * last call.
      */
     public Map<ClientId, Heartbeats> drainLastHeard(ServiceName name) {
         ServiceState service = services.get(name);
         return service == null ? Collections.emptyMap() : service.drainLastHeard();
     }
 
-    /** Finds the heartbeats of an address; empty if it has no registration that needs them. */
+    /**
+     * Returns the heartbeat times of an address, or empty if the address has no registration that
+     * uses heartbeats.
+     */
     public Optional<Heartbeats> findHeartbeats(ServiceName name, ClientId client) {
         return Optional.ofNullable(services.get(name))
                 .map(service -> service.ephemeral.get(client))
@@ -245,7 +255,7 @@ public final class NamingState {
         return service != null && service.findOverride(address).disables();
     }
 
-    /** Returns the current view of a service; empty if it does not exist. */
+    /** Returns the current view of a service, or empty if the service does not exist. */
     public Optional<ServiceView> view(ServiceName name) {
         return Optional.ofNullable(services.get(name))
                 .filter(service -> !service.removed)
@@ -259,8 +269,9 @@ public final class NamingState {
     }
 
     /**
-     * Returns commands that remove overrides of long unused addresses. They must be appended to the
-     * log. Unit: milliseconds of one clock.
+     * Returns commands that remove the overrides of addresses that have been unused for too long.
+     * The caller must append these commands to the log. Every call must take {@code nowMillis} from
+     * the same clock.
      */
     public List<PersistentCommand.RemoveOverrides> unusedOverrides(
             InstanceOverride.Retention retention, long nowMillis) {
@@ -284,7 +295,7 @@ public final class NamingState {
         return all;
     }
 
-    /** Returns the memory that all state uses. */
+    /** Returns the memory that the whole state uses, in bytes. */
     public long bytes() {
         return total.bytes();
     }

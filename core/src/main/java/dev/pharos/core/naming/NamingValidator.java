@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Validates services and instances, equally for all client protocols.
+ * Validates services and instances in the same way for all client protocols.
  *
- * <p>Source: the parameter check of Nacos 2.5.1; and 1.1.3 where that accepts more from callers
- * that are not SDKs (golden 11-naming-v1-bad-input).
+ * <p>The rules follow Nacos 2.5.1. For callers that are not SDKs, they follow Nacos 1.1.3 where
+ * that version is more lenient (see the golden test 11-naming-v1-bad-input).
  */
 public final class NamingValidator {
     /**
-     * Limit of Pharos; Nacos 1.1.3 has none. It keeps messages between nodes small, which contain a
-     * thousand names.
+     * The maximum length of a name. Nacos 1.1.3 has no such limit. Pharos needs it because a single
+     * message between nodes can contain a thousand names.
      */
     private static final int NAME_MAX = 1024;
 
@@ -27,11 +27,16 @@ public final class NamingValidator {
     private static final int PORT_MAX = 65_535;
     private static final double WEIGHT_MAX = 10_000;
     private static final String CLUSTERS_EXPECTED =
-            "names of letters, digits, '-' and '_' with commas between";
+            "comma-separated names that consist of letters, digits, '-' and '_'";
 
     private final int metadataMax;
 
-    /** Unit: {@code metadataMax} in characters, for all keys and values of an instance together. */
+    /**
+     * Creates a validator.
+     *
+     * @param metadataMax the maximum total length of the metadata keys and values of an instance,
+     *     in characters
+     */
     public NamingValidator(int metadataMax) {
         this.metadataMax = metadataMax;
     }
@@ -43,9 +48,9 @@ public final class NamingValidator {
     }
 
     /**
-     * Checks the name of a service that is created explicitly. No version of Nacos creates one with
-     * a longer name, although 1.1.3 accepts instances of it (golden
-     * 12-naming-v1-service/create-long-name, 11-…/name-len-600).
+     * Checks the name of a service that is created explicitly. Such a name has a lower length
+     * limit, as in every Nacos version. Nacos 1.1.3 accepts longer names only when instances
+     * register (see the golden test 12-naming-v1-service/create-long-name, 11-…/name-len-600).
      */
     public Optional<Fault> createdService(ServiceName name) {
         return name.name().length() <= CREATED_NAME_MAX
@@ -55,8 +60,9 @@ public final class NamingValidator {
     }
 
     /**
-     * Checks an instance that an SDK registers. Other callers may also register one whose heartbeat
-     * interval is too long to stay healthy, or with an impossible port, as with 1.1.3 (golden
+     * Checks an instance that an SDK registers. In addition to the general rules, the port must be
+     * valid and the heartbeat interval must be within the timeouts. Other callers are exempt from
+     * these two checks, as in Nacos 1.1.3 (see the golden test
      * 10-naming-v1-instance/md-timeout-lt-interval, 11-naming-v1-bad-input/port-99999).
      */
     public Optional<Fault> instanceOfSdk(Instance instance) {
@@ -65,7 +71,7 @@ public final class NamingValidator {
                 .or(() -> port(instance.port(), PORT_MAX));
     }
 
-    /** Checks the rules for every instance. */
+    /** Checks the general rules that apply to every instance. */
     public Optional<Fault> instance(Instance instance) {
         return text("ip", instance.ip(), AllowedCharacters.VISIBLE)
                 .or(() -> port(instance.port(), Integer.MAX_VALUE))
@@ -75,8 +81,8 @@ public final class NamingValidator {
     }
 
     /**
-     * Checks an instance that gets additional metadata. Unlike {@link #instanceOfSdk}, accepts
-     * invalid metadata that the instance has already.
+     * Checks an instance to which metadata is added. Unlike {@link #instanceOfSdk}, this checks the
+     * heartbeat intervals only if the added metadata changes them.
      */
     public Optional<Fault> addedMetadata(Instance instance, Map<String, String> added) {
         Map<String, String> all = new TreeMap<>(instance.metadata());
@@ -86,7 +92,7 @@ public final class NamingValidator {
                 .or(() -> HeartbeatPolicy.isSetIn(added) ? heartbeat(updated) : Optional.empty());
     }
 
-    /** Checks that the instance can stay healthy with its heartbeat intervals. */
+    /** Checks that the heartbeat interval is short enough to keep the instance healthy. */
     private static Optional<Fault> heartbeat(Instance instance) {
         HeartbeatPolicy policy = HeartbeatPolicy.of(instance.metadata());
         return policy.isConsistent()
@@ -95,14 +101,14 @@ public final class NamingValidator {
                         new Fault.Invalid(
                                 HeartbeatPolicy.INTERVAL_KEY,
                                 Long.toString(policy.intervalMillis()),
-                                "at most the time-out and the removal time"));
+                                "no more than the heartbeat timeout and the removal timeout"));
     }
 
     public Optional<Fault> cluster(String name) {
         return text("clusterName", name, AllowedCharacters.CLUSTER);
     }
 
-    /** Checks a list of cluster names, separated by commas; blank means all. */
+    /** Checks a comma-separated list of cluster names. An empty list means all clusters. */
     public Optional<Fault> clusterList(String names) {
         if (names.length() > CLUSTER_LIST_MAX) {
             return Optional.of(new Fault.TooLarge("clusters", names.length(), CLUSTER_LIST_MAX));
@@ -122,8 +128,8 @@ public final class NamingValidator {
     }
 
     /**
-     * Checks a part of a name. Each part may be empty: {@code group@@} and {@code @@name} are
-     * valid.
+     * Checks the group or the name of a service. Either may be empty, so {@code group@@} and
+     * {@code @@name} are valid.
      */
     private static Optional<Fault> part(String field, String value, AllowedCharacters allowed) {
         return value.isEmpty() ? Optional.empty() : text(field, value, allowed);

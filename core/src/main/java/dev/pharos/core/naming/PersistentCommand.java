@@ -21,37 +21,42 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Durable change of services, persistent instances, overrides or naming settings. The outcome
- * depends only on durable state: conditions on ephemeral instances must be checked before the
- * command is appended to the log.
+ * A durable change of services, persistent instances, overrides or naming settings. The outcome
+ * depends only on the durable state. So the caller must check any condition on ephemeral instances
+ * before it appends the command to the log.
  */
 public sealed interface PersistentCommand extends Command<NamingOutcome> {
 
-    /** Returns the upper bound of the memory that this command adds to the state. Unit: bytes. */
+    /** Returns an upper bound for the memory that this command adds to the state, in bytes. */
     default long bytes() {
         return 0;
     }
 
     /**
-     * Command for one service. Registrations and health are not audited: programs send too many.
+     * A command that changes one service. Registrations and health changes are not recorded in the
+     * audit trail, because programs send too many of them.
      */
     sealed interface OfService extends PersistentCommand {
         ServiceName service();
     }
 
     /**
-     * Changes a naming setting of all nodes. {@code value} is in the normal form that {@link
-     * NamingSetting#parse} returns.
+     * Changes a naming setting on all nodes.
+     *
+     * @param value the normalized value, as returned by {@link NamingSetting#parse}
      */
     record ChangeSetting(NamingSetting setting, String value) implements PersistentCommand {
         @Override
         public Declaration declaration() {
             return new Declaration(
-                    FIRST, new Right.Admin("settings of naming"), TRAIL, () -> setting.line(value));
+                    FIRST,
+                    new Right.Admin("the naming settings"),
+                    TRAIL,
+                    () -> setting.line(value));
         }
     }
 
-    /** Registers a persistent instance, or replaces the one at its address. */
+    /** Registers a persistent instance. It replaces any persistent instance at the same address. */
     record Persist(ServiceName service, Instance instance) implements OfService {
         @Override
         public long bytes() {
@@ -95,7 +100,10 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
         }
     }
 
-    /** Replaces the definition, apart from the clusters; creates one if there was none. */
+    /**
+     * Replaces the definition of a service, but keeps its cluster settings. Creates the definition
+     * if the service has none.
+     */
     record UpdateService(ServiceName service, ServiceDefinition definition) implements OfService {
         @Override
         public long bytes() {
@@ -116,7 +124,7 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
         }
     }
 
-    /** Replaces the settings of a service's cluster of instances. */
+    /** Replaces the settings of one cluster of a service. */
     record UpdateCluster(ServiceName service, InstanceCluster cluster) implements OfService {
         @Override
         public long bytes() {
@@ -155,8 +163,8 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
     }
 
     /**
-     * Changes the present fields of an override. Metadata replaces all earlier metadata of the
-     * override.
+     * Updates the override of an instance. Fields that are empty here keep their values. New
+     * metadata replaces all previous metadata of the override.
      */
     record AdjustOverride(
             ServiceName service,
@@ -230,8 +238,8 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
     }
 
     /**
-     * Removes overrides of addresses without instances, unless they have changed since they were
-     * read.
+     * Removes the overrides of addresses that no longer have an instance. An override is kept if it
+     * no longer equals its value in {@code expected}.
      */
     record RemoveOverrides(
             ServiceName service, NavigableMap<Instance.Address, InstanceOverride> expected)

@@ -27,10 +27,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Durable state of a {@link NamingState}: applies committed commands. */
+/** The durable part of a {@link NamingState}. It applies committed commands. */
 final class PersistentServices {
     /**
-     * Maximum number of overrides for each service. Far above normal use; protects against floods.
+     * The maximum number of overrides per service. This is far above normal use, and only protects
+     * against runaway callers.
      */
     private static final int OVERRIDES_MAX = 20_000;
 
@@ -187,7 +188,9 @@ final class PersistentServices {
         if (!service.persistent.isEmpty()) {
             return refused(
                     new Fault.FailedPrecondition(
-                            Topic.SERVICE, name.grouped(), "it has instances"));
+                            Topic.SERVICE,
+                            name.grouped(),
+                            "it still has instances; deregister them first"));
         }
         service.created = false;
         service.setDefinition(null);

@@ -5,9 +5,10 @@ import dev.pharos.core.model.ServiceName;
 import java.util.List;
 
 /**
- * A service for which one client has registered instances.
+ * The instances that one client has registered for a service.
  *
- * @param heardMillis when the client was last heard of, by the clock of the commands
+ * @param heardMillis the time of the client's last heartbeat or registration, on the same clock as
+ *     the commands
  */
 public record PublishedService(
         ClientId client, ServiceName service, List<Instance> instances, long heardMillis) {

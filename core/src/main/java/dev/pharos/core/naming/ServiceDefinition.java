@@ -6,10 +6,10 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Properties of a service that was created or described explicitly.
+ * The properties of a service that was created or updated explicitly.
  *
- * @param protectThreshold share of healthy instances, 0 to 1, at or below which unhealthy ones are
- *     shown as healthy too
+ * @param protectThreshold a value from 0 to 1. If the share of healthy instances is at or below it,
+ *     unhealthy instances are reported as healthy too.
  */
 public record ServiceDefinition(
         float protectThreshold,
@@ -20,11 +20,10 @@ public record ServiceDefinition(
             new ServiceDefinition(0f, new TreeMap<>(), Selector.NONE, new TreeMap<>());
 
     /**
-     * Selects instances by the client that asks. Type {@code none} selects all. Type {@code label}
-     * compares labels that a CMDB has for client and instance; since Pharos has no CMDB, it selects
-     * all too, and is only stored and shown.
-     *
-     * <p>Source: Nacos 2.5.1 without a CMDB plugin does the same.
+     * A rule that selects instances depending on the client. The type {@code none} selects all
+     * instances. In Nacos, the type {@code label} compares labels from a CMDB (configuration
+     * management database). Pharos has no CMDB, so it only stores and shows such a rule, and
+     * selects all instances. Nacos 2.5.1 does the same without a CMDB plugin.
      */
     public record Selector(String type, String expression) {
         public static final Selector NONE = new Selector("none", "");

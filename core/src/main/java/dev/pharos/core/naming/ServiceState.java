@@ -17,8 +17,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * State of one service: {@code definition}, {@code persistent} and {@code overrides} are durable,
- * {@code ephemeral} is not. Mutable; used only inside a {@link NamingState}.
+ * The mutable state of one service, used only inside a {@link NamingState}. The fields {@code
+ * definition}, {@code persistent} and {@code overrides} are durable. The field {@code ephemeral} is
+ * not.
  */
 final class ServiceState {
     final ServiceName name;
@@ -26,14 +27,16 @@ final class ServiceState {
     final SizedMap<ClientId, Instance> persistent;
     final SizedMap<Instance.Address, InstanceOverride> overrides;
 
-    /** Time since when addresses with an override have had no instance. */
+    /**
+     * For each address that has an override but no instance, the time when this was first noticed.
+     */
     final TreeMap<Instance.Address, Long> idleSinceMillis = new TreeMap<>();
 
     boolean created;
 
     /**
-     * Whether the service is invisible, because it was removed and only has overrides that disable
-     * instances, which may return.
+     * Whether the service was removed and is hidden from readers. Its state is kept only so that
+     * disabled instances stay disabled if they register again.
      */
     boolean removed;
 
@@ -41,10 +44,16 @@ final class ServiceState {
     private @Nullable ServiceDefinition definition;
     private long emptySinceMillis = Long.MAX_VALUE;
 
-    /** When the addresses were last heard that were removed since {@link #drainLastHeard}. */
+    /**
+     * The heartbeat times of the addresses that were removed since the last call to {@link
+     * #drainLastHeard}.
+     */
     private @Nullable TreeMap<ClientId, NamingState.Heartbeats> lastHeard;
 
-    /** Null while a single client has registered all instances. */
+    /**
+     * The index of visible instances. It is null as long as a single client has registered all
+     * instances.
+     */
     private @Nullable InstanceIndex index;
 
     ServiceState(ServiceName name, MemoryTotal total) {
@@ -64,7 +73,7 @@ final class ServiceState {
         return 6 * MemorySize.NODE + MemorySize.of(name.toString());
     }
 
-    /** Returns the explicit definition; null if there is none. */
+    /** Returns the explicit definition, or null if the service has none. */
     @Nullable ServiceDefinition definition() {
         return definition;
     }
@@ -84,14 +93,14 @@ final class ServiceState {
         return created || definition != null || !persistent.isEmpty() || !overrides.isEmpty();
     }
 
-    /** Returns whether the service has no state that would be lost with it. */
+    /** Returns whether the service has no state at all, so that it can be dropped. */
     boolean isDisposable() {
         return ephemeral.isEmpty() && !isDurable();
     }
 
     /**
-     * Removes all overrides, but keeps disabled instances disabled, because the service was
-     * removed.
+     * Removes all overrides, except that disabled instances stay disabled. Call this when the
+     * service is removed.
      */
     void keepOnlyDisabled() {
         NavigableMap<Instance.Address, InstanceOverride> before = overrides.toMap();
@@ -120,7 +129,9 @@ final class ServiceState {
         reindex();
     }
 
-    /** Returns the minimum time that the service has been empty. Unit: milliseconds. */
+    /**
+     * Returns how long the service has been empty, counted from the first call that found it empty.
+     */
     long emptyForMillis(long nowMillis) {
         if (!isEmpty()) {
             emptySinceMillis = Long.MAX_VALUE;
@@ -134,7 +145,10 @@ final class ServiceState {
         return overrides.orElse(address, InstanceOverride.NONE);
     }
 
-    /** Returns the overrides that need not be kept any longer. Unit: milliseconds of one clock. */
+    /**
+     * Returns the overrides whose retention time has passed. Every call must take {@code nowMillis}
+     * from the same clock.
+     */
     NavigableMap<Instance.Address, InstanceOverride> unusedOverrides(
             InstanceOverride.Retention retention, long nowMillis) {
         trackUnusedOverrides(nowMillis);
@@ -187,7 +201,9 @@ final class ServiceState {
                         .anyMatch(instance -> known.isShared(instance.address()));
     }
 
-    /** Stores a registration, and returns the earlier one of this client. */
+    /**
+     * Stores a registration. Returns the client's previous registration, or null if there was none.
+     */
     @Nullable ClientRegistration putRegistration(ClientId client, ClientRegistration now) {
         ClientRegistration before = ephemeral.put(client, now);
         if (index == null) {
@@ -223,7 +239,7 @@ final class ServiceState {
         return all;
     }
 
-    /** Makes a registration visible with this health, and returns whether that changed anything. */
+    /** Makes a registration visible and sets its health. Returns whether anything changed. */
     boolean setHealthy(ClientId client, ClientRegistration registration, boolean healthy) {
         boolean wasHidden = registration.hidden;
         registration.hidden = false;
@@ -251,7 +267,7 @@ final class ServiceState {
         return !instance.equals(before);
     }
 
-    /** Removes a persistent instance, and returns whether there was one. */
+    /** Removes a persistent instance, and returns whether it existed. */
     boolean removePersistent(String ip, int port) {
         Instance before = persistent.remove(ClientId.address(ip, port, false));
         if (before != null && index != null) {
@@ -276,7 +292,7 @@ final class ServiceState {
         return overrides.isEmpty() ? instance : findOverride(instance.address()).applyTo(instance);
     }
 
-    /** Creates or drops the index. A service with a single client, as most have, needs none. */
+    /** Creates or drops the index. Most services have a single client and need no index. */
     private void reindex() {
         boolean isPlain = ephemeral.size() < 2 && persistent.isEmpty();
         index = isPlain ? null : new InstanceIndex(this);
@@ -293,7 +309,9 @@ final class ServiceState {
         return ephemeral.size() > 1 ? index.list() : index.list(onlyClientInstances());
     }
 
-    /** Returns the visible instances of the only client, in its order. */
+    /**
+     * Returns the visible instances of the only client, in the order in which it registered them.
+     */
     private List<Instance> onlyClientInstances() {
         if (ephemeral.isEmpty()) {
             return List.of();
@@ -311,8 +329,9 @@ final class ServiceState {
     }
 
     /**
-     * Returns whether a persistent instance hides this one. It stays visible even while the client
-     * sends heartbeats.
+     * Returns whether a persistent instance has the same address as this ephemeral instance. The
+     * persistent instance then hides the ephemeral instance, even while the client sends
+     * heartbeats.
      */
     private boolean isPersistent(Instance ephemeral) {
         Instance there = persistent.get(ClientId.address(ephemeral.ip(), ephemeral.port(), false));

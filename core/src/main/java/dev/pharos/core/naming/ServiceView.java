@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Immutable view of a service, for readers and subscribers.
+ * An immutable view of a service, for readers and subscribers.
  *
- * @param definition absent unless the service was created or described explicitly
+ * @param definition the definition, or empty unless the service was created or updated explicitly
  */
 public record ServiceView(
         ServiceName name, Optional<ServiceDefinition> definition, InstanceList instances) {
@@ -24,7 +24,10 @@ public record ServiceView(
         return new ServiceView(name, Optional.empty(), List.of());
     }
 
-    /** Returns whether a later view shows the same; may miss that, but is quick for long lists. */
+    /**
+     * Returns whether a later view is known to be equal. The check is fast even for long lists, but
+     * it may return false for equal views.
+     */
     public boolean isKnownSame(ServiceView later) {
         return definition.equals(later.definition) && instances.sharesAllWith(later.instances);
     }
@@ -37,13 +40,23 @@ public record ServiceView(
         return instances.find(address.ip(), address.port(), address.cluster());
     }
 
-    /** Returns the instance at an address. Fails: {@code NotFound}. */
+    /**
+     * Returns the instance at an address. Throws a {@code NotFound} fault if there is no such
+     * instance.
+     */
     public Instance require(Instance.Address address) {
         return find(address).orElseThrow(() -> missing(address));
     }
 
     private FaultException missing(Instance.Address at) {
-        String place = at.ip() + ":" + at.port() + " of " + at.cluster() + " in " + name.grouped();
+        String place =
+                at.ip()
+                        + ":"
+                        + at.port()
+                        + " in the cluster "
+                        + at.cluster()
+                        + " of the service "
+                        + name.grouped();
         return new FaultException(new Fault.NotFound(Topic.INSTANCE, place));
     }
 }

@@ -2,7 +2,7 @@ package dev.pharos.core.replication;
 
 import static dev.pharos.core.replication.ReplicatedEntry.UNTAGGED;
 
-/** One write, as it is sent to peers. */
+/** A single write, in the form in which it is sent to other nodes. */
 public sealed interface Delta {
     /** Returns the unique id of this write. */
     WriteId id();
@@ -23,11 +23,11 @@ public sealed interface Delta {
     }
 
     /**
-     * Removes a registration and every older one of the same key. A newer one that the remover has
-     * not seen stays.
+     * Removes a registration, and every older registration with the same key. A newer registration
+     * that the removing node has not seen is kept.
      *
      * @param birth the write that created the registration
-     * @param removed the last write to the registration that the remover has seen
+     * @param removed the last write to the registration that the removing node has seen
      * @param timestamp the timestamp of {@code removed}
      */
     record Removal(

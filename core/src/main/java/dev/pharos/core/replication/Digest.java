@@ -1,8 +1,9 @@
 package dev.pharos.core.replication;
 
 /**
- * Summary of a replica's content, which two nodes compare to find out whether they hold the same.
+ * A summary of a replica's content. Two nodes compare their digests to find out whether they are in
+ * sync.
  *
- * @param hash of all entries, independent of their order
+ * @param hash a hash of all entries that does not depend on their order
  */
 public record Digest(VersionVector versions, long hash) {}

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * Snapshot of all ephemeral instances, without their heartbeat timers. A restarted node shows it
- * until the clients have registered again.
+ * A snapshot of all ephemeral instances, without their heartbeat timers. A restarted node serves
+ * these instances until their clients have registered again.
  *
- * @param state the entries and the writes seen so far, so that the snapshot can be merged with the
- *     state of other nodes. Writes of a standalone node have no ids
- * @param refMillis at least as late as the time of any instance list that clients received. Unit:
- *     milliseconds since 1970
+ * @param state the entries and the writes seen so far, which are needed to merge the snapshot with
+ *     the state of other nodes. The writes of a standalone node have no ids.
+ * @param refMillis a time that is not earlier than the timestamp of any instance list sent to
+ *     clients, in milliseconds since 1970
  */
 public record EphemeralSnapshot(ReplicaState state, long refMillis) {
     /** Snapshot of a node without registrations. */
@@ -22,10 +22,10 @@ public record EphemeralSnapshot(ReplicaState state, long refMillis) {
                     new ReplicaState(new VersionVector(), List.of(), new TreeSet<>(), 0), 0);
 
     /**
-     * Returns the snapshot with later writes applied.
+     * Returns a copy of the snapshot with later writes applied.
      *
-     * @param writes of this node, in order and up to the latest; the first ones may be included
-     *     already
+     * @param writes this node's writes, in order and up to the latest write. The snapshot may
+     *     already include the first of them.
      */
     public EphemeralSnapshot withWrites(List<Delta> writes) {
         ObservedRemoveMap tagged = new ObservedRemoveMap();

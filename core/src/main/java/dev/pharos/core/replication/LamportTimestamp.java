@@ -4,11 +4,13 @@ import dev.pharos.core.model.NodeId;
 import java.util.Comparator;
 
 /**
- * Lamport timestamp of a value: a writer's count is higher than every count that it had seen. Of
- * two values of a key, the one with the higher timestamp wins. The registration is compared first,
- * so a later registration wins over any update of an earlier one. No wall clock is involved.
+ * The Lamport timestamp of a value. Each write gets a count that is higher than every count that
+ * its node has seen, so no wall clock is involved.
  *
- * @param order of the registration; updates do not change it
+ * <p>If a key has two values, the value with the higher timestamp wins. The registration order is
+ * compared first, so a later registration wins over any update of an earlier registration.
+ *
+ * @param order the sequence number of the registration, which updates do not change
  * @param registrar the node where the client registered
  * @param count the Lamport counter of this write
  * @param writer the node that made this write

@@ -7,33 +7,33 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Liveness of the cluster's nodes, as this node sees it.
+ * The liveness of the cluster's nodes, as this node sees it.
  *
- * @param peers the other nodes that are known; the state of any other node is not known yet
- * @param living the nodes that share the heartbeat checks; this one too, unless it reaches nodes of
- *     which none reaches it
- * @param complete whether every node reaches this one and is reached by it
+ * @param peers the other nodes whose state is known
+ * @param living the nodes that share the work of checking heartbeats. This node is included, unless
+ *     it can reach other nodes but none of them can reach it.
+ * @param complete whether this node and every other node can reach each other
  */
 public record LiveNodes(NavigableMap<NodeId, Peer> peers, List<NodeId> living, boolean complete) {
     /**
-     * Liveness of one incarnation of a node, which decides what happens to the registrations of
-     * clients connected to it.
+     * The liveness of one incarnation of a node. It decides what happens to the registrations of
+     * the clients that are connected to that node.
      */
     public enum Presence {
-        /** In reach. */
+        /** The node is reachable. */
         PRESENT,
         /**
-         * Out of reach for a short time, in reach of other nodes only, or restarted since.
-         * Instances of its connections stay visible, and a client that registers one of their
-         * addresses takes it over.
+         * The node has been unreachable for a short time, is reachable only from other nodes, or
+         * has restarted. The instances of its clients stay visible. A client that registers the
+         * same address replaces such an instance.
          */
         AWAY,
         /**
-         * Out of reach for so long that its clients count as gone. Their instances are hidden, and
-         * kept in case the node returns.
+         * The node has been unreachable for so long that its clients are considered dead. Their
+         * instances are hidden, but are kept in case the node comes back.
          */
         HIDDEN,
-        /** Removed for good: the registrations of its connections are dropped. */
+        /** The node was removed permanently. The registrations of its clients are dropped. */
         LOST;
 
         /** Returns whether instances of clients connected to the node are visible. */
@@ -43,9 +43,9 @@ public record LiveNodes(NavigableMap<NodeId, Peer> peers, List<NodeId> living, b
     }
 
     /**
-     * Another node.
+     * The state of another node.
      *
-     * @param boot the latest incarnation that is known; 0 if the node was never heard
+     * @param boot the number of its latest known incarnation, or 0 if the node has never responded
      */
     public record Peer(long boot, Presence presence) {}
 
@@ -54,7 +54,7 @@ public record LiveNodes(NavigableMap<NodeId, Peer> peers, List<NodeId> living, b
         living = List.copyOf(living);
     }
 
-    /** Returns the view of a node that knows no other. */
+    /** Returns the liveness as seen by a node that knows no other nodes. */
     public static LiveNodes alone(NodeId self) {
         return new LiveNodes(new TreeMap<>(), List.of(self), true);
     }
@@ -62,8 +62,8 @@ public record LiveNodes(NavigableMap<NodeId, Peer> peers, List<NodeId> living, b
     /**
      * Returns the liveness of one incarnation of a node.
      *
-     * @param before its liveness until now; an incarnation that was hidden stays hidden when its
-     *     node restarts
+     * @param before the previous liveness of the incarnation. A hidden incarnation stays hidden
+     *     when its node restarts.
      */
     Presence of(NodeIncarnation incarnation, Presence before) {
         Peer peer = peers.get(incarnation.node());

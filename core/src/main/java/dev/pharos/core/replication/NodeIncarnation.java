@@ -3,11 +3,11 @@ package dev.pharos.core.replication;
 import dev.pharos.core.model.NodeId;
 
 /**
- * Incarnation of a node: the time from one of its starts to the next.
+ * An incarnation of a node, which is one run of its process from start to stop.
  *
- * @param boot grows with each start of the node; comparable only between incarnations of the same
- *     node. The upper half counts starts, the lower half is random, which tells two incarnations
- *     apart even if one does not know of the other, as after a lost data folder
+ * @param boot a number that increases with each start of the node, and can only be compared for the
+ *     same node. The upper 32 bits count the starts. The lower 32 bits are random, so that two
+ *     incarnations differ even if the count was lost with the data folder.
  */
 public record NodeIncarnation(NodeId node, long boot) implements Comparable<NodeIncarnation> {
     private static final int COUNT_SHIFT = 32;
@@ -16,17 +16,14 @@ public record NodeIncarnation(NodeId node, long boot) implements Comparable<Node
     /**
      * Returns an incarnation.
      *
-     * @param starts number of starts of this node, this one included
-     * @param thrown any random number
+     * @param starts the number of starts of this node, including the current start
+     * @param thrown a random number
      */
     public static NodeIncarnation of(NodeId node, long starts, long thrown) {
         return new NodeIncarnation(node, (starts << COUNT_SHIFT) | (thrown & RANDOM_MASK));
     }
 
-    /**
-     * Returns the same incarnation, renumbered to be later than incarnation {@code other} of this
-     * node.
-     */
+    /** Returns this incarnation with a new number that is higher than {@code other}. */
     NodeIncarnation renumberedAfter(long other) {
         return of(node, (other >> COUNT_SHIFT) + 1, boot);
     }

@@ -17,13 +17,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observed-remove map: several nodes write to their own copy, and all copies become equal once the
- * writes have been exchanged, in any order. An entry that is missing in another copy was removed
- * there if that copy has seen its registration, and is new to that copy otherwise. Of two values of
- * a key, the one with the higher timestamp wins.
+ * An observed-remove map. Each node writes to its own copy, and all copies become equal once the
+ * nodes have exchanged their writes, in any order. If a key has two values, the value with the
+ * higher timestamp wins.
  *
- * <p>Source: Shapiro, Preguiça, Baquero, Zawirski, Conflict-free Replicated Data Types, 2011;
- * removal without tombstones: Bieniusa et al., An optimized conflict-free replicated set, 2012.
+ * <p>An entry can be missing from another copy for two reasons. If that copy has seen the entry's
+ * registration, it has removed the entry. Otherwise it has not received the entry yet.
+ *
+ * <p>See Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free Replicated Data Types", 2011.
+ * Removal without tombstones follows Bieniusa et al., "An optimized conflict-free replicated set",
+ * 2012.
  */
 final class ObservedRemoveMap {
     private static final int REMOVALS_MAX = 1 << 12;
@@ -32,7 +35,10 @@ final class ObservedRemoveMap {
     private final TreeSet<RegistrationKey> gone = new TreeSet<>();
     private final VersionVector versions = new VersionVector();
 
-    /** Timestamps of the latest removals, because older values of these keys may still arrive. */
+    /**
+     * The timestamps of the latest removals. They are used to reject older values of these keys
+     * that arrive late.
+     */
     private final LinkedHashMap<RegistrationKey, LamportTimestamp> removals = new LinkedHashMap<>();
 
     private @Nullable NodeIncarnation self;
@@ -42,13 +48,16 @@ final class ObservedRemoveMap {
     private long hash;
     private List<Delta> written = new ArrayList<>();
 
-    /** Change of one key by the write of another node. */
+    /** A change of one key that was caused by another node's write. */
     record Change(
             RegistrationKey key,
             Optional<ReplicatedEntry> before,
             Optional<ReplicatedEntry> after) {}
 
-    /** Starts writing as this incarnation of the node, with counts above {@code newest}. */
+    /**
+     * Sets the incarnation that makes all further local writes. Their Lamport counts will be above
+     * {@code newest}.
+     */
     void startWriting(NodeIncarnation incarnation, long newest) {
         self = incarnation;
         seq = 0;
@@ -63,7 +72,7 @@ final class ObservedRemoveMap {
         return Collections.unmodifiableCollection(entries.values());
     }
 
-    /** Returns the keys whose value is marked as gone; see {@link ReplicatedEntry.Value#gone}. */
+    /** Returns the keys whose value is marked as {@link ReplicatedEntry.Value#gone}. */
     List<RegistrationKey> findGone() {
         return List.copyOf(gone);
     }
@@ -76,7 +85,10 @@ final class ObservedRemoveMap {
         return count;
     }
 
-    /** Returns the highest registration order ever seen, removed registrations included. */
+    /**
+     * Returns the highest sequence number of any registration seen so far, including removed
+     * registrations.
+     */
     long order() {
         return order;
     }
@@ -91,7 +103,7 @@ final class ObservedRemoveMap {
         return startWriting(new ReplicatedEntry(key, id, id, ++count, value));
     }
 
-    /** Updates an existing registration, which keeps its identity. */
+    /** Updates an existing registration. The registration keeps its {@code birth} id. */
     ReplicatedEntry update(RegistrationKey key, ReplicatedEntry.Value value) {
         ReplicatedEntry before = Objects.requireNonNull(entries.get(key), "registered");
         return startWriting(new ReplicatedEntry(key, before.birth(), next(), ++count, value));
@@ -113,8 +125,8 @@ final class ObservedRemoveMap {
     }
 
     /**
-     * Removes an entry without a write, so no peer is told. Nodes that merge with this state later
-     * drop the entry too.
+     * Removes an entry without creating a write, so other nodes are not notified. A node that later
+     * merges this state drops the entry too.
      */
     void removeLocally(RegistrationKey key) {
         delete(key);
@@ -136,7 +148,7 @@ final class ObservedRemoveMap {
         return List.copyOf(written.subList(from, written.size()));
     }
 
-    /** Applies a write of another node; repeated writes have no effect. */
+    /** Applies a write of another node. A duplicate write has no effect. */
     Optional<Change> receive(Delta delta) {
         if (versions.covers(delta.id())) {
             return Optional.empty();
@@ -158,11 +170,11 @@ final class ObservedRemoveMap {
     }
 
     /**
-     * Merges the next part of another node's state into this one. After the last part this copy
-     * holds everything that the other one held; the other one still lacks the writes that it has
-     * not seen from here.
+     * Merges the next part of another node's state into this map. After the last part, this map
+     * contains everything that the other node had. The merge goes in one direction only, so the
+     * other node may still be missing writes from this map.
      *
-     * @param max number of entries that are changed at most
+     * @param max the maximum number of entries to change
      */
     List<Change> merge(StateMerge merge, int max) {
         count = Math.max(count, merge.count());
@@ -177,7 +189,8 @@ final class ObservedRemoveMap {
                         : entries.values().stream().filter(merge::hasRemoved).limit(left).toList();
         removed.forEach(before -> changes.add(without(before)));
         if (removed.size() < left) {
-            // Only now: until then other nodes would take what is still to come for removed.
+            // Merge the versions last. Otherwise other nodes would conclude that the entries not
+            // yet merged had been removed here.
             versions.merge(merge.remote().versions());
             merge.end();
         }
@@ -204,17 +217,17 @@ final class ObservedRemoveMap {
         return new ReplicaState(versions.copy(), fresh, known, order);
     }
 
-    /** Loads a state from disk, before any other write is seen or made. */
+    /** Loads a state from disk. Call this before any write is made or received. */
     void restore(ReplicaState state) {
-        Invariant.check(entries.isEmpty(), "a snapshot is loaded into an empty map");
+        Invariant.check(entries.isEmpty(), "a snapshot can only be loaded into an empty map");
         versions.merge(state.versions());
         state.entries().stream().filter(ReplicatedEntry::isTagged).forEach(this::store);
         state.entries().forEach(entry -> count = Math.max(count, entry.count()));
     }
 
     /**
-     * Stores the entry of another node, unless a newer value is here or it updates a registration
-     * that was removed here.
+     * Stores an entry from another node. The entry is ignored if this map has a newer value, or if
+     * the entry updates a registration that this map has removed.
      */
     private Optional<Change> adopt(ReplicatedEntry entry, Optional<ReplicatedEntry> before) {
         count = Math.max(count, entry.count());
@@ -278,7 +291,9 @@ final class ObservedRemoveMap {
     private WriteId next() {
         WriteId id =
                 new WriteId(
-                        Objects.requireNonNull(self, "write() sets the node that writes"), ++seq);
+                        Objects.requireNonNull(
+                                self, "startWriting() must be called before the first write"),
+                        ++seq);
         versions.add(id);
         return id;
     }

@@ -3,7 +3,7 @@ package dev.pharos.core.replication;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
 
-/** Key of a replicated entry: one client's registration for one service. */
+/** The key of a replicated entry. It identifies one client's registration for one service. */
 public record RegistrationKey(ServiceName service, ClientId client)
         implements Comparable<RegistrationKey> {
     @Override

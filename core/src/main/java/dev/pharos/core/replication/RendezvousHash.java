@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Rendezvous hashing: assigns each address that sends heartbeats to the node that checks them.
- * Nodes that know the same members choose the same owner, and when a node leaves, only its own
- * addresses move.
+ * Assigns each address that sends heartbeats to the node that checks them, using rendezvous
+ * hashing. Nodes that know the same members choose the same owner. When a node leaves, only the
+ * addresses of that node are reassigned.
  *
- * <p>Source: Thaler and Ravishankar, highest random weight, 1998.
+ * <p>This is the "highest random weight" method of Thaler and Ravishankar, 1998.
  */
 public record RendezvousHash(List<NodeId> nodes) {
     public RendezvousHash {

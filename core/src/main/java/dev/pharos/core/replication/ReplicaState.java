@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Content of a replica, to be sent to a node that has said which writes it has seen: entries that
- * it has seen are included only by id.
+ * The content of a replica, prepared for a node that has reported which writes it has seen. For
+ * entries that the receiver has already seen, only an id is included.
  *
  * @param versions the writes that the sender has seen
  * @param entries the entries that the receiver has not seen
- * @param known the registrations of all other entries
- * @param order the highest registration order that the sender has ever seen
+ * @param known the {@code birth} ids of all other entries
+ * @param order the highest sequence number of any registration that the sender has seen
  */
 public record ReplicaState(
         VersionVector versions, List<ReplicatedEntry> entries, Set<WriteId> known, long order) {

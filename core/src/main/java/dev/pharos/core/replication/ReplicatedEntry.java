@@ -4,12 +4,12 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.NamingState.Registrations.Registration;
 
 /**
- * Value of a key, with the write that set it.
+ * The value of a key, together with the write that set it.
  *
  * @param birth the write that created the registration. Removing an entry removes all updates of
- *     that registration, also those that the remover has not seen
+ *     that registration, even updates that the removing node has not seen.
  * @param id the write that set this value
- * @param count the Lamport counter of the write, part of its timestamp
+ * @param count the Lamport counter of the write, which is part of its timestamp
  */
 public record ReplicatedEntry(
         RegistrationKey key, WriteId birth, WriteId id, long count, Value value) {
@@ -17,12 +17,13 @@ public record ReplicatedEntry(
     public static final WriteId UNTAGGED = new WriteId(new NodeIncarnation(new NodeId(""), 0), 0);
 
     /**
-     * Replicated part of a registration.
+     * The part of a registration that is replicated.
      *
-     * @param home the incarnation of the node that the publishing client is connected to; for an
-     *     address that sends heartbeats, the incarnation that wrote the value
-     * @param gone whether the address stopped sending heartbeats while some nodes were out of
-     *     reach. It is hidden but kept, because those nodes may still receive its heartbeats
+     * @param home the incarnation of the node that the client is connected to. For an address that
+     *     sends heartbeats, this is the incarnation that wrote the value.
+     * @param gone whether the heartbeats of the address stopped while some nodes were unreachable.
+     *     The address is then hidden but kept, because those nodes may still receive its
+     *     heartbeats.
      */
     public record Value(Registration registration, NodeIncarnation home, boolean gone) {}
 

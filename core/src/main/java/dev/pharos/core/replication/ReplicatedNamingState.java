@@ -25,52 +25,63 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Naming state as one of several equal replicas: changes of its ephemeral instances by commands
- * become writes for the other nodes, and their writes are applied here.
+ * Makes a naming state one of several equal replicas. When a command changes ephemeral instances,
+ * this class creates writes for the other nodes. It also applies the writes of the other nodes.
  *
- * <p>On a standalone node ({@link #joinCluster} is never called) writes have no ids, and serve only
- * to keep a {@link EphemeralSnapshot} up to date.
+ * <p>A standalone node never calls {@link #joinCluster}. Its writes have no ids, and only keep an
+ * {@link EphemeralSnapshot} up to date.
  *
- * <p>Two facts are decided by this node alone, because only it observes them: that a connection to
- * it is open, and that an address has just sent it a heartbeat. If another node's write contradicts
- * them, a new write restores them; an explicit deregistration, however, stands.
+ * <p>Only this node can know that a connection to it is open, or that it has just received a
+ * heartbeat. If another node's write contradicts such a fact, this node corrects it with a new
+ * write. An explicit deregistration is never reverted.
  *
- * <p>Unit: {@code atMillis} is the time of the commands' clock. Thread: one at a time.
+ * <p>{@code atMillis} is always on the same clock as the commands. Not thread-safe.
  */
 public final class ReplicatedNamingState {
     /**
-     * Gap left in counters at a start, because the last writes before a kill may be missing in the
-     * snapshot on disk.
+     * The amount by which counters are advanced at startup. The snapshot on disk may be missing the
+     * last writes before a crash, and their numbers must not be reused.
      */
     private static final long COUNT_LEAP = 1_000_000;
 
     /**
-     * Time after which nodes that are connected again have told each other which addresses they
-     * hear. Unit: milliseconds.
+     * The time that nodes need after a network partition to tell each other which addresses still
+     * send heartbeats.
      */
     private static final long ADDRESS_EXCHANGE_MILLIS = 10_000;
 
     /**
-     * Silence after which an address counts as gone although some connection between nodes is down:
-     * other nodes reach both ends, and would have passed on its heartbeats. Unit: milliseconds.
+     * The time without heartbeats after which an address is removed even though a link between two
+     * nodes is down. Other nodes can reach both of them, and would have forwarded any heartbeat by
+     * then.
      */
     private static final long GONE_MILLIS = 3_600_000;
 
-    /** Addresses that one sweep removes at most; nobody sees them, so the others can wait. */
+    /**
+     * The maximum number of hidden addresses that one sweep removes. No client sees these
+     * addresses, so the rest can wait for the next sweep.
+     */
     private static final int REMOVED_MAX = 500;
 
-    /** Number of {@link #endedRun}, which no start has. */
+    /** The boot number of {@link #endedRun}. No real incarnation has this number. */
     private static final long ENDED_BOOT = 0;
 
     private final NamingState naming;
     private final ObservedRemoveMap map = new ObservedRemoveMap();
 
-    /** Emptied entry by entry: {@code clear} would take as long as the largest batch ever was. */
+    /**
+     * The registrations that commands have changed, each with its {@code silent} flag. The map is
+     * emptied entry by entry, because the cost of {@code clear} depends on the largest size that
+     * the map ever had.
+     */
     private final SequencedMap<RegistrationKey, Boolean> changed = new LinkedHashMap<>();
 
     private TreeMap<NodeIncarnation, Presence> presences = new TreeMap<>();
 
-    /** Registrations that are not yet shown as the liveness of their nodes requires. */
+    /**
+     * The registrations whose visibility must still be updated because the liveness of their node
+     * has changed.
+     */
     private final LinkedHashSet<RegistrationKey> outdated = new LinkedHashSet<>();
 
     private @Nullable NodeIncarnation incarnation;
@@ -78,14 +89,16 @@ public final class ReplicatedNamingState {
     private RendezvousHash owners = new RendezvousHash(List.of());
     private long addressesKnownMillis;
 
-    /** Time since when every other node has been heard, directly or through a node in reach. */
+    /**
+     * The time since when all other nodes have been reachable, directly or through another node.
+     */
     private long linkedMillis = Long.MAX_VALUE;
 
     /**
-     * Result of a command, with the writes it caused.
+     * The result of a command, with the writes that it caused.
      *
-     * @param writes sent back to the node that forwarded the command, so that it sees the change at
-     *     once
+     * @param writes the writes, which are sent back to the node that forwarded the command, so that
+     *     it sees the change immediately
      */
     public record AppliedCommand(NamingOutcome outcome, List<Delta> writes) {
         public AppliedCommand {
@@ -102,9 +115,10 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Makes this one of several replicas. Order: before anything is restored or applied.
+     * Makes this state a replica in a cluster. Call this before anything is restored or applied.
      *
-     * @param incarnation this start of the node; renumbered if a later one turns out to be known
+     * @param incarnation the current incarnation of this node. It is renumbered if another node
+     *     knows a later incarnation.
      */
     public void joinCluster(NodeIncarnation incarnation, long atMillis, long graceMillis) {
         begin(incarnation, 0);
@@ -113,7 +127,7 @@ public final class ReplicatedNamingState {
         updateLiveNodes(LiveNodes.alone(incarnation.node()), atMillis);
     }
 
-    /** Returns the current run of this node. Order: after {@link #joinCluster}. */
+    /** Returns the current incarnation of this node. Call this after {@link #joinCluster}. */
     public NodeIncarnation incarnation() {
         return Objects.requireNonNull(incarnation, "joined");
     }
@@ -134,7 +148,10 @@ public final class ReplicatedNamingState {
         return outcome;
     }
 
-    /** Returns the write that created the registration of this key, as known here. */
+    /**
+     * Returns the id of the write that created the registration, or empty if this node does not
+     * know the registration.
+     */
     public Optional<WriteId> findRegistration(RegistrationKey key) {
         return map.find(key).map(ReplicatedEntry::birth);
     }
@@ -180,9 +197,10 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Compacts the version vector: earlier runs, and nodes that have left, are no longer counted.
+     * Compacts the version vector by dropping the counters of earlier incarnations and of nodes
+     * that have left.
      *
-     * @param known the nodes that may write, this one included
+     * @param known the nodes that may write, including this node
      * @param others the version vector of each other node
      */
     public void compactVersions(Set<NodeId> known, List<VersionVector> others) {
@@ -214,10 +232,11 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Restores a snapshot, with all its instances unconfirmed. Instances of a connection are
-     * removed when a new connection has registered their addresses, or else after the grace period;
-     * those that send heartbeats stay at least as long. Order: after the durable state, before any
-     * command of a client.
+     * Restores a snapshot, and marks all its instances as unconfirmed. The instances of a gRPC
+     * client are removed when a new connection registers their addresses, or when the grace period
+     * ends. Instances that send heartbeats are kept at least for the grace period.
+     *
+     * <p>Call this after the durable state is restored, and before any client command is applied.
      */
     public void restore(EphemeralSnapshot ephemeralSnapshot, long atMillis, long graceMillis) {
         naming.ephemeral().keepRestored(new GracePeriod(atMillis, graceMillis));
@@ -247,20 +266,20 @@ public final class ReplicatedNamingState {
         }
     }
 
-    /** Takes over a registration from the time when this node was standalone. */
+    /** Adds a registration that was made while this node was standalone. */
     private void adoptUntagged(ReplicatedEntry entry) {
         map.put(entry.key(), new Value(entry.value().registration(), endedRun(), false));
     }
 
     /**
-     * Returns a run that counts as ended, so that a client that registers one of its addresses at
-     * any node takes it over.
+     * Returns a placeholder incarnation that every node treats as ended. So a client can replace a
+     * registration of this incarnation by registering the same address at any node.
      */
     private NodeIncarnation endedRun() {
         return new NodeIncarnation(incarnation().node(), ENDED_BOOT);
     }
 
-    /** Returns the nodes that have registrations from connections. */
+    /** Returns the nodes at which gRPC clients have registered instances. */
     public Set<NodeId> connectionNodes() {
         Set<NodeId> nodes = new TreeSet<>();
         presences.keySet().forEach(home -> nodes.add(home.node()));
@@ -270,8 +289,8 @@ public final class ReplicatedNamingState {
     /**
      * Applies writes of another node, in order.
      *
-     * @return whether all were applied; if not, earlier writes are missing, and the node's whole
-     *     state is needed
+     * @return false if earlier writes are missing. The caller must then fetch the whole state of
+     *     that node.
      */
     public boolean applyInOrder(List<Delta> writes, long atMillis) {
         for (Delta write : writes) {
@@ -287,8 +306,8 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Applies some writes of another node out of order: those that it returned for a forwarded
-     * command.
+     * Applies the writes that another node has returned for a forwarded command. They may arrive
+     * before earlier writes of that node.
      */
     public void applyOutOfOrder(List<Delta> writes, long atMillis) {
         writes.forEach(write -> receive(write, atMillis));
@@ -301,13 +320,14 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Merges the next part of another node's state into this one.
+     * Merges the next part of another node's state into this state.
      *
-     * @param max number of registrations that are changed at most
-     * @return whether it was the last part
+     * @param max the maximum number of registrations to change
+     * @return whether this was the last part
      */
     public boolean merge(StateMerge merge, int max, long atMillis) {
-        // First: otherwise entries that the other node ignored would look as if removed there.
+        // Renumber first. Otherwise entries that the other node has ignored would look as if it had
+        // removed them.
         renumberIfOutdated(merge.remote().versions());
         List<ObservedRemoveMap.Change> changes = map.merge(merge, max);
         naming.ephemeral().raiseOrder(map.order());
@@ -316,10 +336,10 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Starts a new run when other nodes know a later one of this node, or count this one as ended.
-     * This case occurs after the data folder was lost or restored from an older copy, and means
-     * that new writes may be taken for writes that were seen before. All entries of the old run are
-     * written again under the new one.
+     * Starts a new incarnation if other nodes know a later incarnation of this node, or treat the
+     * current incarnation as ended. This happens after the data folder was lost or restored from an
+     * older copy. Other nodes could then mistake new writes for duplicates. All entries of the old
+     * incarnation are written again under the new incarnation.
      */
     private void renumberIfOutdated(VersionVector known) {
         NodeIncarnation before = incarnation();
@@ -341,8 +361,8 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Applies a change in the liveness of other nodes. Afterwards {@link #update} has to be called
-     * until nothing is left.
+     * Applies a change in the liveness of other nodes. Afterwards, call {@link #update} until it
+     * returns true.
      */
     public void updateLiveNodes(LiveNodes now, long atMillis) {
         if (now.complete() && !liveNodes.complete()) {
@@ -374,10 +394,10 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Shows, hides or drops registrations of connections to nodes whose liveness has changed.
+     * Shows, hides or drops the registrations of clients whose node has changed its liveness.
      *
-     * @param max their number at most
-     * @return whether none is left
+     * @param max the maximum number of registrations to update
+     * @return whether all registrations are now up to date
      */
     public boolean update(int max, long atMillis) {
         for (int i = 0; i < max && !outdated.isEmpty(); i++) {
@@ -454,7 +474,10 @@ public final class ReplicatedNamingState {
         return new Value(withHealth(value.registration(), false), incarnation(), true);
     }
 
-    /** Applies a change by another node, unless this node knows better; see the class comment. */
+    /**
+     * Applies a change from another node. If the change contradicts an open connection or a recent
+     * heartbeat on this node, corrects it with a new write instead.
+     */
     private void resolve(ObservedRemoveMap.Change change, long atMillis) {
         RegistrationKey key = change.key();
         boolean isLive =
@@ -485,7 +508,8 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Returns whether the client is connected to this node, which alone decides when it is gone.
+     * Returns whether the client is connected to this node. If so, only this node decides when the
+     * registration ends.
      */
     private boolean isConnectedHere(ReplicatedEntry entry) {
         return !entry.value().registration().sendsHeartbeats()
@@ -527,8 +551,9 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Removes addresses marked as gone once no node can still be receiving their heartbeats: all
-     * nodes have been connected for a while, or the silence has lasted long enough.
+     * Removes the addresses that are marked as gone, once no node can still be receiving their
+     * heartbeats. This is the case when all nodes have been connected for a while, or after {@link
+     * #GONE_MILLIS} without a heartbeat.
      */
     private void removeGone(long atMillis) {
         boolean addressesKnown = liveNodes.complete() && atMillis >= addressesKnownMillis;

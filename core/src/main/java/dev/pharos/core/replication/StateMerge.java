@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Merge of another node's state into this one, in parts, so that a large state does not hold up the
- * commands of clients. Thread: one at a time.
+ * Tracks the progress of merging another node's state into this node's state. The merge runs in
+ * parts, so that a large state does not delay client commands. Not thread-safe.
  */
 public final class StateMerge {
     private final ReplicaState remote;
@@ -33,19 +33,19 @@ public final class StateMerge {
         return remote;
     }
 
-    /** Returns the highest Lamport counter of its entries. */
+    /** Returns the highest Lamport counter among the other node's entries. */
     long count() {
         return count;
     }
 
-    /** Returns the next entries to merge; none when all have been. */
+    /** Returns the next entries to merge, or an empty list if all entries have been merged. */
     List<ReplicatedEntry> next(int max) {
         int from = next;
         next = Math.min(remote.entries().size(), from + max);
         return remote.entries().subList(from, next);
     }
 
-    /** Returns whether the other node has removed an entry of this one. */
+    /** Returns whether the other node has removed the given local entry. */
     boolean hasRemoved(ReplicatedEntry mine) {
         return remote.versions().covers(mine.birth()) && !registrations.contains(mine.birth());
     }

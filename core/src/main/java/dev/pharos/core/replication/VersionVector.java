@@ -10,31 +10,36 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Version vector: the set of writes that a node has seen. Per incarnation of a node it holds the
- * number up to which all have been seen, and single numbers beyond it. An entry whose write has
- * been seen but that is missing was removed, so removals need no tombstones.
+ * The set of writes that a node has seen. For each incarnation of each node, it stores the number
+ * up to which all writes were seen, and any higher numbers individually. If an entry is missing
+ * although its write was seen, the entry has been removed. So removals need no tombstones.
  *
- * <p>{@link #compact} shortens it: once all nodes have seen the same writes of earlier
- * incarnations, only the first incarnation that still counts is kept, and everything before it
- * counts as seen.
+ * <p>{@link #compact} drops earlier incarnations once all nodes have seen the same writes from
+ * them. All writes of a dropped incarnation count as seen.
  *
- * <p>Limit: the newest {@value #BOOTS_MAX} incarnations of a node, and everything before them
- * counts as seen; {@value #DEPARTED_MAX} nodes that have left. Thread: one at a time.
+ * <p>The vector keeps at most the newest {@value #BOOTS_MAX} incarnations per node, and at most
+ * {@value #DEPARTED_MAX} nodes that have left. Not thread-safe.
  */
 public final class VersionVector {
     static final int BOOTS_MAX = 64;
     static final int DEPARTED_MAX = 64;
 
-    /** Marks a span that covers all writes of its incarnation and of all earlier ones. */
+    /**
+     * The value of {@code upTo} for a range that covers all writes of its incarnation and of all
+     * earlier incarnations.
+     */
     private static final long ALL = Long.MAX_VALUE;
 
     private final TreeMap<NodeId, NodeVersions> nodes = new TreeMap<>();
 
-    /** Writes seen of one node. */
+    /** The writes that have been seen from one node. */
     private static final class NodeVersions {
         private final TreeMap<Long, SeenWrites> boots = new TreeMap<>();
 
-        /** All writes of earlier incarnations count as seen. */
+        /**
+         * The first incarnation that is still tracked. All writes of earlier incarnations count as
+         * seen.
+         */
         private long first = Long.MIN_VALUE;
 
         boolean isCompacted(long boot) {
@@ -56,7 +61,7 @@ public final class VersionVector {
             }
         }
 
-        /** Returns the newest incarnation of which any write has been seen. */
+        /** Returns the newest incarnation from which any write has been seen. */
         long newest() {
             return boots.isEmpty() ? first - 1 : boots.lastKey();
         }
@@ -102,14 +107,13 @@ public final class VersionVector {
         }
     }
 
-    /** Writes seen of one incarnation. */
+    /** The writes that have been seen from one incarnation. */
     public record SeenRange(NodeIncarnation incarnation, long upTo, List<Long> beyond) {
         public SeenRange {
             beyond = List.copyOf(beyond);
         }
     }
 
-    /** Creates an empty version vector. */
     public VersionVector() {}
 
     public static VersionVector of(List<SeenRange> seenRanges) {
@@ -118,7 +122,10 @@ public final class VersionVector {
         return versions;
     }
 
-    /** Returns the writes seen of all incarnations, ordered by node and incarnation. */
+    /**
+     * Returns the writes that have been seen, as one range per incarnation, sorted by node and
+     * incarnation.
+     */
     public List<SeenRange> seenRanges() {
         List<SeenRange> seenRanges = new ArrayList<>();
         nodes.forEach((node, nodeVersions) -> seenRanges.addAll(nodeVersions.spans(node)));
@@ -137,8 +144,8 @@ public final class VersionVector {
     }
 
     /**
-     * Returns whether every write that the other one has seen has been seen here too. Incarnations
-     * that the other one has compacted are ignored.
+     * Returns whether this vector contains every write that {@code other} contains. Incarnations
+     * that {@code other} has compacted are ignored.
      */
     public boolean covers(VersionVector other) {
         return other.seenRanges().stream().allMatch(this::covers);
@@ -152,7 +159,7 @@ public final class VersionVector {
                                         seq -> covers(new WriteId(seenRange.incarnation(), seq))));
     }
 
-    /** Returns whether both have seen the same writes, ignoring compacted incarnations. */
+    /** Returns whether both vectors contain the same writes, ignoring compacted incarnations. */
     public boolean hasSameWrites(VersionVector other) {
         return covers(other) && other.covers(this);
     }
@@ -167,8 +174,8 @@ public final class VersionVector {
     }
 
     /**
-     * Returns the newest incarnation of this node of which any write has been seen; 0 if there is
-     * none.
+     * Returns the boot number of the newest incarnation of a node from which any write has been
+     * seen, or 0 if there is none.
      */
     public long newestBoot(NodeId node) {
         NodeVersions nodeVersions = nodes.get(node);
@@ -183,7 +190,7 @@ public final class VersionVector {
         }
     }
 
-    /** Adds all writes that the other one has seen. */
+    /** Adds all writes that {@code other} contains. */
     public void merge(VersionVector other) {
         other.seenRanges().forEach(this::merge);
     }
@@ -200,9 +207,9 @@ public final class VersionVector {
     }
 
     /**
-     * Compacts earlier incarnations of each node, and all incarnations of nodes that have left, if
-     * all nodes have seen the same writes of them. Then no node can still send a write of theirs
-     * that is unknown here.
+     * Drops the earlier incarnations of each node, and all incarnations of nodes that have left. An
+     * incarnation is dropped only if all nodes have seen the same writes from it, because then no
+     * unknown write from it can still arrive.
      *
      * @param known the nodes that have not left
      * @param others the version vectors of the other nodes
@@ -233,7 +240,7 @@ public final class VersionVector {
         departed.stream().limit(Math.max(0, departed.size() - DEPARTED_MAX)).forEach(nodes::remove);
     }
 
-    /** Returns the writes seen of the node's incarnations before {@code boot}. */
+    /** Returns the writes that have been seen from the node's incarnations before {@code boot}. */
     private VersionVector before(NodeId node, long boot) {
         NodeVersions nodeVersions = nodes.getOrDefault(node, new NodeVersions());
         return of(
@@ -251,7 +258,7 @@ public final class VersionVector {
         return nodeVersions == null ? null : nodeVersions.boots.get(incarnation.boot());
     }
 
-    /** Returns whether the incarnation is compacted, so that any write of it counts as seen. */
+    /** Returns whether the incarnation has been compacted, so that all its writes count as seen. */
     boolean isCompacted(NodeIncarnation incarnation) {
         NodeVersions nodeVersions = nodes.get(incarnation.node());
         return nodeVersions != null && nodeVersions.isCompacted(incarnation.boot());

@@ -1,9 +1,10 @@
 package dev.pharos.core.replication;
 
 /**
- * Unique id of a write: the {@code seq}-th write of one incarnation of a node.
+ * The unique id of a write.
  *
- * @param seq from 1, without gaps
+ * @param seq the sequence number of the write within its incarnation. It starts at 1 and has no
+ *     gaps.
  */
 public record WriteId(NodeIncarnation incarnation, long seq) implements Comparable<WriteId> {
     @Override

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Changes of some configurations of one namespace, which are reviewed and published together.
+ * A set of changes to configurations of one namespace, which are reviewed and published together.
  *
- * @param revision counts its revisions from 1, so that an approval names what it approves
- * @param reverts id of the request that this one rolls back; 0 for none
- * @param events oldest first; the first is its creation
+ * @param revision the revision number, starting at 1. An approval applies to one specific revision.
+ * @param reverts the id of the request that this request rolls back, or 0
+ * @param events the events, oldest first. The first event is the creation of the request.
  */
 public record ChangeRequest(
         long id,
@@ -24,10 +24,13 @@ public record ChangeRequest(
         long reverts,
         List<RequestEvent> events) {
 
-    /** Beyond this number the oldest events after the creation are dropped. */
+    /**
+     * The maximum number of events. At this limit, the oldest event other than the creation is
+     * dropped.
+     */
     static final int EVENTS_MAX = 300;
 
-    /** State of a request. Stored by name. */
+    /** The status of a request. Statuses are stored by name, so do not rename them. */
     public enum Status {
         OPEN,
         APPROVED,
@@ -66,13 +69,14 @@ public record ChangeRequest(
         }
 
         /**
-         * Returns the proposal with another form of the contents of {@code cipher-} configurations.
+         * Returns a copy in which the mapping, such as decryption, has been applied to the contents
+         * of {@code cipher-} configurations.
          */
         public Proposal map(ContentMapping mapping) {
             return new Proposal(note, changes.stream().map(one -> one.map(mapping)).toList());
         }
 
-        /** Returns the memory taken. Unit: bytes. */
+        /** Returns the memory that the proposal uses, in bytes. */
         public long bytes() {
             return MemorySize.of(note) + changes.stream().mapToLong(ConfigChange::bytes).sum();
         }
@@ -82,12 +86,18 @@ public record ChangeRequest(
         events = List.copyOf(events);
     }
 
-    /** Returns the user who made the request; empty if it was made without a login. */
+    /**
+     * Returns the user who created the request, or an empty string if it was created without a
+     * login.
+     */
     public String author() {
         return events.getFirst().by().author().user();
     }
 
-    /** Returns whether a revision was given to some clients, and not to all since. */
+    /**
+     * Returns whether a revision was sent to some clients as a gray release, and the request has
+     * not been published since.
+     */
     public boolean wasReleased(int which) {
         int at = revision;
         for (RequestEvent event : events.reversed()) {
@@ -100,7 +110,9 @@ public record ChangeRequest(
         return false;
     }
 
-    /** Returns the request with another form of its contents. */
+    /**
+     * Returns a copy in which the mapping, such as decryption, has been applied to the contents.
+     */
     public ChangeRequest map(ContentMapping mapping) {
         return new ChangeRequest(
                 id, namespace, status, revision, proposal.map(mapping), reverts, events);
@@ -114,7 +126,9 @@ public record ChangeRequest(
         List<RequestEvent> all = new ArrayList<>(events);
         if (event.kind() == RequestEvent.Kind.NOT_PUBLISHED
                 && all.getLast().kind() == event.kind()) {
-            all.removeLast(); // attempts in a row would grow it without a limit
+            // Keep only the last of several failed attempts in a row, so that retries do not fill
+            // the list.
+            all.removeLast();
         }
         if (all.size() >= EVENTS_MAX) {
             all.remove(1);
@@ -123,7 +137,10 @@ public record ChangeRequest(
         return new ChangeRequest(id, namespace, status, revision, proposal, reverts, all);
     }
 
-    /** Returns the next revision, for which no earlier decision counts. */
+    /**
+     * Returns the next revision of this request. Earlier approvals and rejections do not apply to
+     * it.
+     */
     ChangeRequest revised(Proposal next) {
         return new ChangeRequest(id, namespace, Status.OPEN, revision + 1, next, reverts, events);
     }

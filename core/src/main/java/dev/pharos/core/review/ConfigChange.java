@@ -13,11 +13,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Change of one configuration.
+ * The change of one configuration in a change request.
  *
- * @param before version that the change is based on; absent for a new configuration
- * @param after absent for a removal
- * @param problem where the new content does not parse, if its author has forced it
+ * @param before the version that the change is based on, or empty for a new configuration
+ * @param after the new version, or empty for a removal
+ * @param problem the syntax error in the new content, if the author has submitted it despite the
+ *     error
  */
 public record ConfigChange(
         ConfigKey key,
@@ -25,14 +26,17 @@ public record ConfigChange(
         Optional<Version> after,
         Optional<SyntaxProblem> problem) {
 
-    /** Drops the reason of a problem in a secret, since it may quote the content. */
+    /**
+     * Hides the details of a syntax error in a secret configuration, because they may quote the
+     * content.
+     */
     public ConfigChange {
         problem = problem.map(one -> one.shownFor(key));
     }
 
     /** Content and metadata of a configuration. */
     public record Version(ConfigContent content, ConfigMetadata metadata) {
-        /** Drops empty fields, because a database cannot tell them from absent ones. */
+        /** Drops empty fields, because a database does not distinguish them from missing fields. */
         public Version {
             metadata = metadata.withoutEmpty();
         }
@@ -54,17 +58,17 @@ public record ConfigChange(
                 : this;
     }
 
-    /** Returns the contents before and after. */
+    /** Returns the contents before and after the change. */
     public List<ConfigContent> contents() {
         return Stream.concat(before.stream(), after.stream()).map(Version::content).toList();
     }
 
-    /** Returns the change that undoes this one. */
+    /** Returns the change that undoes this change. */
     public ConfigChange reversed() {
         return new ConfigChange(key, after, before, Optional.empty());
     }
 
-    /** Returns the memory taken. Unit: bytes. */
+    /** Returns the memory that this change uses, in bytes. */
     public long bytes() {
         return MemorySize.NODE
                 + MemorySize.of(key.toString())

@@ -4,10 +4,10 @@ import dev.pharos.core.model.Namespace;
 import java.util.List;
 
 /**
- * Mark of a namespace whose configurations change only through approved requests.
+ * Marks a namespace as protected, so that its configurations change only through approved requests.
  *
- * @param color that the console shows the namespace in
- * @param exemptRoles roles whose users need no approval
+ * @param color the colour in which the console shows the namespace
+ * @param exemptRoles the roles whose users need no approval
  */
 public record Protection(Namespace namespace, String color, List<String> exemptRoles) {
 

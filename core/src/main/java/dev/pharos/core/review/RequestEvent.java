@@ -4,14 +4,15 @@ import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.memory.MemorySize;
 
 /**
- * Step in the life of a change request, or a comment on it.
+ * An event in the history of a change request, such as an approval or a comment.
  *
- * @param text a comment, the reason for a decision, or why a publication failed
- * @param place configuration and line that a comment refers to; empty for the whole request
+ * @param text a comment, the reason for a decision, or the reason why a publication failed
+ * @param place the configuration and line that a comment refers to, or an empty string for the
+ *     whole request
  */
 public record RequestEvent(Kind kind, AuditStamp by, String text, String place) {
 
-    /** Type of an event. Stored by name. */
+    /** The type of an event. Types are stored by name, so do not rename them. */
     public enum Kind {
         CREATED,
         REVISED,
@@ -19,7 +20,10 @@ public record RequestEvent(Kind kind, AuditStamp by, String text, String place) 
         APPROVED,
         REJECTED,
         WITHDRAWN,
-        /** Some clients got its contents as a gray release; the text is the rule. */
+        /**
+         * The contents were sent to some clients as a gray release. The text of the event is the
+         * gray rule.
+         */
         RELEASED,
         PUBLISHED,
         NOT_PUBLISHED,

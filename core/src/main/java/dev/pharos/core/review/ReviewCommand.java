@@ -16,17 +16,18 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Change of a request, or of a safeguard of a namespace. A command that names a request by its id
- * declares no right: the service checks the rights to the configurations of that request.
+ * A command that modifies a change request or a safeguard of a namespace. Most commands that refer
+ * to a request by its id declare no right. For them, the service checks the caller's rights to the
+ * configurations in the request.
  */
 public sealed interface ReviewCommand extends Command<ReviewOutcome> {
 
     AuditStamp by();
 
     /**
-     * Creates a request.
+     * Creates a change request.
      *
-     * @param reverts id of the published request that it rolls back; 0 for none
+     * @param reverts the id of the published request that the new request rolls back, or 0
      */
     record Create(Namespace namespace, Proposal proposal, long reverts, AuditStamp by)
             implements ReviewCommand {
@@ -45,8 +46,9 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
     }
 
     /**
-     * Creates a request and begins its publication, so that it never waits for a review. If the
-     * publication fails, it counts as withdrawn. Fails: as {@link BeginPublication}.
+     * Creates a request and immediately begins its publication, without a review. If the
+     * publication fails, the request becomes withdrawn. Fails for the same reasons as {@link
+     * BeginPublication}.
      */
     record CreateAndPublish(Create create, boolean isExempt) implements ReviewCommand {
         @Override
@@ -61,7 +63,10 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
         }
     }
 
-    /** Replaces the proposal of a revision. Only the author may. */
+    /**
+     * Replaces the proposal of a request, which creates a new revision. Only the author may do
+     * this.
+     */
     record Revise(long id, int revision, Proposal proposal, AuditStamp by)
             implements ReviewCommand {
         @Override
@@ -82,7 +87,7 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
         }
     }
 
-    /** Approves a revision. Its author may not. */
+    /** Approves a revision of a request. Authors cannot approve their own requests. */
     record Approve(long id, int revision, String reason, AuditStamp by) implements ReviewCommand {
         @Override
         public Declaration declaration() {
@@ -90,7 +95,7 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
         }
     }
 
-    /** Rejects a request, until its author revises it. */
+    /** Rejects a request. It stays rejected until its author revises it. */
     record Reject(long id, String reason, AuditStamp by) implements ReviewCommand {
         @Override
         public Declaration declaration() {
@@ -98,7 +103,7 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
         }
     }
 
-    /** Closes a request for good without publishing it. */
+    /** Closes a request permanently without publishing it. */
     record Withdraw(long id, AuditStamp by) implements ReviewCommand {
         @Override
         public Declaration declaration() {
@@ -106,7 +111,7 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
         }
     }
 
-    /** Records that a revision has been given to the clients that a rule selects. */
+    /** Records that a revision has been sent as a gray release to the clients that match a rule. */
     record RecordRelease(long id, int revision, String rule, AuditStamp by)
             implements ReviewCommand {
         @Override
@@ -116,8 +121,8 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
     }
 
     /**
-     * Freezes a revision, and gives its publication a number. Fails: {@code Busy} while another
-     * request is being published.
+     * Locks a request against further changes, and assigns a number to its publication. Fails with
+     * {@code Busy} while another request is being published.
      *
      * @param isExempt whether the user needs no approval in a protected namespace
      */
@@ -130,9 +135,9 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
     }
 
     /**
-     * Records what became of a publication; no effect if that is recorded already.
+     * Records the result of a publication. Does nothing if the result is already recorded.
      *
-     * @param failure why nothing was published; absent if all was
+     * @param failure the reason why nothing was published, or empty if the publication succeeded
      */
     record EndPublication(long number, Optional<String> failure, AuditStamp by)
             implements ReviewCommand {
@@ -142,7 +147,7 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
         }
     }
 
-    /** Stores contents of requests in another form. */
+    /** Replaces the contents in requests with their encrypted or decrypted form. */
     record ReplaceContents(Replacements replacements, AuditStamp by) implements ReviewCommand {
         @Override
         public Declaration declaration() {
@@ -167,7 +172,10 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
         }
     }
 
-    /** Ends the protection of a namespace; succeeds when it has none. */
+    /**
+     * Removes the protection of a namespace. The command also succeeds if the namespace is not
+     * protected.
+     */
     record Unprotect(Namespace namespace, AuditStamp by) implements ReviewCommand {
         @Override
         public Declaration declaration() {
@@ -175,7 +183,7 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
         }
     }
 
-    /** Turns the syntax check for the direct writes of a namespace on or off. */
+    /** Turns the syntax check on or off for direct writes to a namespace. */
     record SetSyntaxCheck(Namespace namespace, boolean isOn, AuditStamp by)
             implements ReviewCommand {
         @Override

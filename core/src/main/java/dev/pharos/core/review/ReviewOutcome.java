@@ -10,8 +10,9 @@ public sealed interface ReviewOutcome extends Outcome {
     /**
      * The command was applied.
      *
-     * @param request id of a request that it has created or begun to publish; otherwise 0
-     * @param publication number of a publication that it has begun; otherwise 0
+     * @param request the id of the request that the command created or began to publish, otherwise
+     *     0
+     * @param publication the number of the publication that the command began, otherwise 0
      */
     record Done(long request, long publication) implements ReviewOutcome {}
 

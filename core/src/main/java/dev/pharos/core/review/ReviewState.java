@@ -28,10 +28,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * State machine of change requests and protected namespaces.
+ * The state machine of change requests and protected namespaces.
  *
- * <p>Limit: {@value #REQUESTS_MAX} requests of together {@value #BYTES_MAX} bytes. Closed ones make
- * room, old and large ones first; pending ones are never dropped.
+ * <p>It holds at most {@value #REQUESTS_MAX} requests with a total of {@value #BYTES_MAX} bytes. To
+ * make room, it drops closed requests, starting with old and large requests. Pending requests are
+ * never dropped.
  */
 public final class ReviewState implements Subject.State<ReviewCommand, ReviewView> {
 
@@ -42,7 +43,10 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
     static final int BYTES_MAX = 24 << 20;
     static final int COMMENTS_MAX = 200;
 
-    /** A request of the last day is the likeliest to be rolled back, so it is dropped last. */
+    /**
+     * Requests that changed within this time are dropped last, because they are the most likely to
+     * be rolled back.
+     */
     static final long RECENT_MILLIS = 24 * 60 * 60 * 1000;
 
     private ReviewView view = ReviewView.EMPTY;
@@ -120,7 +124,7 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
         }
         if (request.reverts() != 0) {
             return refused(
-                    request, "a rollback cannot be revised; withdraw it, and make a request");
+                    request, "a rollback cannot be revised; withdraw it and create a new request");
         }
         return unless(request, Status.OPEN, Status.APPROVED, Status.REJECTED)
                 .or(() -> unlessAt(request, revise.revision()))
@@ -147,13 +151,13 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
         if (request.author().isEmpty()) {
             return refused(
                     request,
-                    "it was made without a login, so no second user can approve it; log in, and"
-                            + " make it again");
+                    "it was created without a login, so no second user can approve it; log in and"
+                            + " create it again");
         }
         if (user.isEmpty() || user.equals(request.author())) {
             return refused(
                     request,
-                    "it needs the approval of a second user, not that of its author "
+                    "it needs the approval of a second user, who must not be its author "
                             + request.author());
         }
         RequestEvent event = event(Kind.APPROVED, approve.by(), approve.reason());
@@ -218,7 +222,8 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
         if (view.publication().isPresent()) {
             return refused(new Fault.Busy("the queue of publications", 1));
         }
-        // The time keeps the numbers above those in a database whose cluster has lost its log.
+        // The number is at least the current time. So it stays above the numbers stored in the
+        // database, even if the cluster has lost its log.
         long number = Math.max(view.counters().publication() + 1, by.atMillis());
         Publication publication = new Publication(number, request.id(), request.status(), by);
         view =
@@ -248,13 +253,18 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
                                 view = view.with(reverted.with(Status.ROLLED_BACK).with(undone)));
     }
 
-    /** Stores a request that is new or larger, and drops closed ones that no longer fit. */
+    /**
+     * Stores a request that is new or has grown. Drops closed requests if the limits would be
+     * exceeded.
+     */
     private ReviewOutcome grow(ChangeRequest request) {
         ImmutableTreeMap<Long, ChangeRequest> kept = view.requests().with(request.id(), request);
         long bytes = kept.values().stream().mapToLong(ChangeRequest::bytes).sum();
         List<ChangeRequest> closed = new ArrayList<>(kept.values());
         closed.removeIf(one -> one.status().isPending() || one.id() == request.id());
-        if (bytes > BYTES_MAX) { // by age alone, one large request would push out all small ones
+        // Sort by size times age. If only age counted, one large request would evict all small
+        // requests.
+        if (bytes > BYTES_MAX) {
             long next = view.counters().request() + 1;
             closed.sort(Comparator.comparingLong(one -> one.bytes() * (one.id() - next)));
         }
@@ -273,16 +283,16 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
                             Topic.REQUEST,
                             "change requests",
                             "that are pending",
-                            "they would exceed "
+                            "they would exceed the limit of "
                                     + REQUESTS_MAX
-                                    + " or "
+                                    + " requests or "
                                     + (BYTES_MAX >> 20)
-                                    + " MB; publish or withdraw some"));
+                                    + " MB; publish or withdraw some of them"));
         }
         return set(view.with(kept));
     }
 
-    /** Refuses a request that has none of these statuses. */
+    /** Returns a refusal unless the request has one of the expected statuses. */
     private static Optional<ReviewOutcome> unless(ChangeRequest request, Status... expected) {
         return List.of(expected).contains(request.status())
                 ? Optional.empty()
@@ -299,7 +309,7 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
                                         + request.revision()
                                         + ", not "
                                         + revision
-                                        + "; look at it again"));
+                                        + "; review the current revision and try again"));
     }
 
     private static RequestEvent event(Kind kind, AuditStamp by, String text) {

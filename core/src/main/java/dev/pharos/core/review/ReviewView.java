@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Change requests and the safeguards of namespaces at one moment.
+ * An immutable view of the change requests and the safeguards of namespaces.
  *
- * @param requests by id
+ * @param requests the requests by id
  * @param syntaxChecked the namespaces that check the syntax of all writes
- * @param publication the one that has begun and not ended
+ * @param publication the publication that is in progress, if any
  */
 public record ReviewView(
         ImmutableTreeMap<Long, ChangeRequest> requests,
@@ -22,7 +22,7 @@ public record ReviewView(
         Counters counters,
         Optional<Publication> publication) {
 
-    /** State before the first command. */
+    /** The state before the first command. */
     public static final ReviewView EMPTY =
             new ReviewView(
                     ImmutableTreeMap.empty(),
@@ -31,13 +31,13 @@ public record ReviewView(
                     new Counters(0, 0),
                     Optional.empty());
 
-    /** Last id of a request, and last number of a publication. Both only rise. */
+    /** The last request id and the last publication number. Both only increase. */
     public record Counters(long request, long publication) {}
 
     /**
-     * Publication of a request.
+     * The publication of a request.
      *
-     * @param before status that the request gets back if the publication fails
+     * @param before the status that the request returns to if the publication fails
      */
     public record Publication(
             long number, long request, ChangeRequest.Status before, AuditStamp by) {}
@@ -100,7 +100,7 @@ public record ReviewView(
         return protections.get(namespace).isPresent();
     }
 
-    /** Compares the values of the maps, which contain their keys. */
+    /** Compares only the values of the maps, because each value contains its own key. */
     @Override
     public boolean equals(Object other) {
         return this == other

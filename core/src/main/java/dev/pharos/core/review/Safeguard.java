@@ -4,11 +4,14 @@ import dev.pharos.core.model.Namespace;
 
 /** A rule that restricts the changes of configurations in one namespace. */
 public record Safeguard(Kind kind, Namespace namespace) {
-    /** Kind of a safeguard. Stored by name. */
+    /** The kind of a safeguard. Kinds are stored by name, so do not rename them. */
     public enum Kind {
         /** Changes need an approved request. */
         PROTECTION,
-        /** Contents must parse, also when they come through the APIs of Nacos. */
+        /**
+         * Contents must be syntactically valid, even when they are published through the Nacos
+         * APIs.
+         */
         SYNTAX_CHECK
     }
 }

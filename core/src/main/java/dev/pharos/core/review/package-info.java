@@ -1,4 +1,4 @@
-/** Change requests, and the namespaces that accept changes only through them. */
+/** Change requests, and protected namespaces, which accept changes only through such requests. */
 @NullMarked
 package dev.pharos.core.review;
 

@@ -1,11 +1,12 @@
 package dev.pharos.core.webhook;
 
 /**
- * Record of the deliveries to one webhook. Unit of times: milliseconds since 1970; 0 for never.
+ * The delivery status of one webhook. Times are in milliseconds since 1970, and 0 means never.
  *
- * @param failure why the last failed attempt has failed
- * @param failures attempts that have failed since the last success
- * @param dropped events that a full queue has dropped since the webhook was last saved
+ * @param failure the reason for the last failed attempt
+ * @param failures the number of failed attempts since the last success
+ * @param dropped the number of events that were dropped because the queue was full, since the
+ *     webhook was last saved
  */
 public record DeliveryStatus(
         long successMillis,

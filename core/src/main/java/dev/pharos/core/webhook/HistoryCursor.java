@@ -3,13 +3,14 @@ package dev.pharos.core.webhook;
 import java.util.List;
 
 /**
- * Position in the history of configurations up to which rows have become events.
+ * The position in the configuration history up to which rows have been turned into webhook events.
  *
- * @param number number of the last row; 0 for none
- * @param key configuration of that row, which shows whether the rows were numbered anew
- * @param atMillis time of that row
- * @param gaps the last numbers that were skipped: a Nacos on the same tables may fill them later
- * @param startMillis when the first webhook for configurations was saved
+ * @param number the number of the last processed row, or 0 if there is none
+ * @param key the configuration of that row, which is used to detect that the rows were renumbered
+ * @param atMillis the time of that row
+ * @param gaps the most recent row numbers that were skipped. A Nacos server that uses the same
+ *     tables may still insert these rows.
+ * @param startMillis the time when the first webhook for configurations was saved
  */
 public record HistoryCursor(
         long number, String key, long atMillis, List<Long> gaps, long startMillis) {

@@ -4,11 +4,12 @@ import dev.pharos.core.model.Namespace;
 import java.util.List;
 
 /**
- * Receiver of events, as an administrator has set it.
+ * A receiver of events, as configured by an administrator.
  *
- * @param url as secret as the secret, because chat services put their token into it
- * @param secret key of the signature; empty for none
- * @param namespaces those whose events it gets; empty for all. Findings have no namespace
+ * @param url the URL, which must be kept secret because chat services put their token into it
+ * @param secret the key that signs the messages, or an empty string for no signature
+ * @param namespaces the namespaces whose events the webhook gets, or an empty list for all
+ *     namespaces. This filter does not apply to findings.
  */
 public record Webhook(
         String name,
@@ -18,7 +19,7 @@ public record Webhook(
         List<WebhookEvent.Kind> kinds,
         List<Namespace> namespaces,
         Language language) {
-    /** Shape of the messages. Stored by name. */
+    /** The format of the messages. Formats are stored by name, so do not rename them. */
     public enum Format {
         JSON,
         DINGTALK,
@@ -27,7 +28,7 @@ public record Webhook(
         SLACK
     }
 
-    /** Language of the texts for people. Stored by name. */
+    /** The language of the message texts. Languages are stored by name, so do not rename them. */
     public enum Language {
         EN,
         ZH
@@ -44,12 +45,12 @@ public record Webhook(
                         || event.namespace().map(namespaces::contains).orElse(true));
     }
 
-    /** Returns the URL up to its port, which may be shown. */
+    /** Returns the scheme, host and port of the URL. This part is safe to show. */
     public String origin() {
         return url.replaceFirst("(?s)^([^/?#]*//)?([^/?#]*@)?([^/?#]*).*", "$1$3");
     }
 
-    /** Leaves out the secrets. */
+    /** Leaves out the secret and the path of the URL. */
     @Override
     public String toString() {
         return "name="

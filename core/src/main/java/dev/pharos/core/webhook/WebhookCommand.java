@@ -9,12 +9,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Change of a webhook by an administrator, or of the queue by a node. */
+/**
+ * A command that changes a webhook or the event queue. Administrators change webhooks, and nodes
+ * change the queue.
+ */
 public sealed interface WebhookCommand extends Command<WebhookOutcome> {
     /**
-     * Adds a webhook, or replaces it. Events that wait for it stay.
+     * Adds or replaces a webhook. Events that are queued for the webhook are kept.
      *
-     * @param start end of the history; becomes the cursor unless a webhook follows it already
+     * @param start the current end of the configuration history. It becomes the cursor if no
+     *     webhook receives configuration events yet.
      */
     record Save(Webhook webhook, boolean isNew, HistoryCursor start) implements WebhookCommand {
         @Override
@@ -23,7 +27,7 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
         }
     }
 
-    /** Removes a webhook, with the events that wait for it. */
+    /** Removes a webhook and the events that are queued for it. */
     record Remove(String name) implements WebhookCommand {
         @Override
         public Declaration declaration() {
@@ -31,7 +35,10 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
         }
     }
 
-    /** Queues the events between two cursors; no effect if the cursor is no longer at the first. */
+    /**
+     * Queues the events between two history positions, and moves the cursor to {@code to}. Does
+     * nothing if the cursor is no longer at {@code from}.
+     */
     record Advance(HistoryCursor from, HistoryCursor to, List<WebhookEvent> events, long atMillis)
             implements WebhookCommand {
         public Advance {
@@ -44,7 +51,7 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
         }
     }
 
-    /** Records that conditions have begun or ended for an observer. */
+    /** Records that an observer has seen conditions begin or end. */
     record Observe(String observer, List<Transition> transitions, long atMillis)
             implements WebhookCommand {
         public Observe {
@@ -58,17 +65,18 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
     }
 
     /**
-     * Beginning or end of a condition.
+     * The beginning or the end of a condition.
      *
-     * @param event queued only for the first observer that sees it begin, or the last that sees it
-     *     end
+     * @param event the event to queue. It is queued only when the first observer sees the condition
+     *     begin, or when the last observer sees it end.
      */
     record Transition(String topic, boolean holds, Optional<WebhookEvent> event) {}
 
     /**
-     * Records an attempt to deliver the events up to a number.
+     * Records an attempt to deliver all events up to the number {@code upTo}.
      *
-     * @param failure absent if the receiver has accepted them
+     * @param failure the reason why the attempt failed, or empty if the receiver accepted the
+     *     events
      */
     record RecordAttempt(String name, long upTo, Optional<String> failure, long atMillis)
             implements WebhookCommand {

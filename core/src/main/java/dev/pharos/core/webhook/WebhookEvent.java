@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Something that webhooks are told. It has names, and never the content of a configuration.
+ * An event that is sent to webhooks. It contains names, but never the content of a configuration.
  *
- * @param id the same in every repeat
- * @param type such as {@code config.removed}
- * @param atMillis unit: milliseconds since 1970
+ * @param id an id that stays the same when the delivery is retried
+ * @param type the type, such as {@code config.removed}
+ * @param atMillis the time of the event, in milliseconds since 1970
  */
 public record WebhookEvent(
         String id,
@@ -19,7 +19,10 @@ public record WebhookEvent(
         long atMillis,
         Optional<Namespace> namespace,
         Map<String, String> details) {
-    /** Events that a webhook selects together. Stored by name. */
+    /**
+     * A category of events that a webhook can subscribe to. Kinds are stored by name, so do not
+     * rename them.
+     */
     public enum Kind {
         CONFIG,
         REQUEST,
@@ -27,7 +30,7 @@ public record WebhookEvent(
         FINDING
     }
 
-    /** Type of an event. Stored by name. */
+    /** The type of an event. Types are stored by name, so do not rename them. */
     public enum Type {
         CONFIG_PUBLISHED,
         CONFIG_REMOVED,
@@ -50,7 +53,7 @@ public record WebhookEvent(
         };
     }
 
-    /** Returns a detail; empty if the event has none of this name. */
+    /** Returns the value of a detail, or an empty string if the event has no such detail. */
     public String detail(String name) {
         return details.getOrDefault(name, "");
     }

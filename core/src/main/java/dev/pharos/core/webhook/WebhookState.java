@@ -17,11 +17,12 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * State machine of webhooks. Their queue is part of it, so that an event outlives the node that
- * sends it.
+ * The state machine of webhooks. It includes the event queue, so that no event is lost when the
+ * sending node fails.
  *
- * <p>Limit: {@value #WEBHOOKS_MAX} webhooks and {@value #QUEUED_MAX} events. The oldest event makes
- * room, and counts as dropped for the webhooks that did not have it yet.
+ * <p>It holds at most {@value #WEBHOOKS_MAX} webhooks and {@value #QUEUED_MAX} events. When the
+ * queue is full, the oldest event is removed. That event counts as dropped for each webhook that
+ * had not received it.
  */
 public final class WebhookState implements Subject.State<WebhookCommand, WebhookView> {
     public static final Subject<WebhookCommand, WebhookView> SUBJECT =
@@ -81,7 +82,8 @@ public final class WebhookState implements Subject.State<WebhookCommand, Webhook
         }
         dequeue(name, Long.MAX_VALUE);
         view = view.without(name);
-        if (view.entries().isEmpty()) { // nobody observes conditions any more
+        // Without webhooks, nodes stop observing conditions, so forget them.
+        if (view.entries().isEmpty()) {
             view = WebhookView.EMPTY.with(HistoryCursor.NONE, view.lastNumber());
         }
         return WebhookOutcome.DONE;

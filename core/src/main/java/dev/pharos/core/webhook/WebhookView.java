@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Webhooks and their waiting events at one moment.
+ * An immutable view of the webhooks and their queued events.
  *
- * @param entries by name
- * @param queue by number
- * @param conditions by topic
- * @param lastNumber number of the last event that was queued; only rises
+ * @param entries the webhooks by name
+ * @param queue the queued events by number
+ * @param conditions the current conditions by topic
+ * @param lastNumber the number of the last event that was queued, which only increases
  */
 public record WebhookView(
         ImmutableTreeMap<String, Entry> entries,
@@ -18,7 +18,7 @@ public record WebhookView(
         ImmutableTreeMap<String, Condition> conditions,
         HistoryCursor cursor,
         long lastNumber) {
-    /** State before the first command. */
+    /** The state before the first command. */
     public static final WebhookView EMPTY =
             new WebhookView(
                     ImmutableTreeMap.empty(),
@@ -27,29 +27,32 @@ public record WebhookView(
                     HistoryCursor.NONE,
                     0);
 
-    /** Webhook with the record of its deliveries. */
+    /** A webhook with its delivery status. */
     public record Entry(Webhook webhook, DeliveryStatus status) {}
 
-    /** Event with the names of the webhooks that do not have it yet. */
+    /** A queued event, with the names of the webhooks that have not received it yet. */
     public record Queued(long number, WebhookEvent event, List<String> recipients) {
         public Queued {
             recipients = List.copyOf(recipients);
         }
     }
 
-    /** State that lasts, such as a finding. It is announced once, however many observe it. */
+    /**
+     * An ongoing situation, such as a finding. It causes only one event, even if several nodes
+     * observe it.
+     */
     public record Condition(String topic, List<String> observers) {
         public Condition {
             observers = List.copyOf(observers);
         }
     }
 
-    /** Returns whether any webhook takes events of a kind. */
+    /** Returns whether any webhook subscribes to this kind of event. */
     public boolean wants(WebhookEvent.Kind kind) {
         return entries.values().stream().anyMatch(one -> one.webhook().kinds().contains(kind));
     }
 
-    /** Returns the events that wait for a webhook, oldest first. */
+    /** Returns the events that are queued for a webhook, oldest first. */
     public List<Queued> waiting(String name) {
         return queue.values().stream().filter(one -> one.recipients().contains(name)).toList();
     }
@@ -59,7 +62,10 @@ public record WebhookView(
                 entries.with(entry.webhook().name(), entry), queue, conditions, cursor, lastNumber);
     }
 
-    /** Adds or replaces an event; removes it if it has no recipients. */
+    /**
+     * Returns a copy in which this event is added or replaced. The event is removed if it has no
+     * recipients.
+     */
     public WebhookView with(Queued one) {
         var next =
                 one.recipients().isEmpty()
@@ -69,7 +75,10 @@ public record WebhookView(
                 entries, next, conditions, cursor, Math.max(lastNumber, one.number()));
     }
 
-    /** Adds or replaces a condition; removes it if it has no observers. */
+    /**
+     * Returns a copy in which this condition is added or replaced. The condition is removed if it
+     * has no observers.
+     */
     public WebhookView with(Condition one) {
         var next =
                 one.observers().isEmpty()
@@ -86,7 +95,7 @@ public record WebhookView(
         return new WebhookView(entries.without(name), queue, conditions, cursor, lastNumber);
     }
 
-    /** Compares the values of the maps, which contain their keys. */
+    /** Compares only the values of the maps, because each value contains its own key. */
     @Override
     public boolean equals(Object other) {
         return other instanceof WebhookView view

@@ -15,10 +15,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Long polls that were told of a change, until their clients poll again. Without them a client that
- * fails on a new content would no longer count as a listener, and the others would seem to be all.
+ * Remembers the long-polling clients that were notified of a change and have not polled again yet.
+ * Otherwise a client that crashes on a new content would disappear from the listeners, and the
+ * rollout would look complete.
  *
- * <p>Limit: {@value #POLLS_MAX} at a time, each for a minute. Thread: any; never blocks.
+ * <p>At most {@value #POLLS_MAX} polls are remembered, each for one minute. Thread-safe and
+ * non-blocking.
  */
 public final class AnsweredPolls {
 
@@ -32,7 +34,7 @@ public final class AnsweredPolls {
     private volatile int size;
     private long sweptNanos;
 
-    /** When a poll last found no room. */
+    /** The last time when a poll could not be remembered because the limit was reached. */
     private OptionalLong lostNanos = OptionalLong.empty();
 
     AnsweredPolls(NodeRuntime runtime) {
@@ -40,7 +42,11 @@ public final class AnsweredPolls {
         this.sweptNanos = runtime.nanos();
     }
 
-    /** Notes that a client with this md5 was told of a change. */
+    /**
+     * Records that a client was notified of a change.
+     *
+     * @param md5 the md5 of the content that the client had before the change
+     */
     public synchronized void told(ConfigKey key, Subscriber client, String md5) {
         sweepIfDue();
         if (size == POLLS_MAX) {
@@ -59,7 +65,10 @@ public final class AnsweredPolls {
         size++;
     }
 
-    /** Notes that a client polls, and returns whether it has been away. */
+    /**
+     * Records that a client is polling. Returns whether this is its first poll after a
+     * notification.
+     */
     public boolean returned(ConfigKey key, Subscriber client) {
         return size > 0 && remove(Origin.of(key, client));
     }
@@ -87,7 +96,9 @@ public final class AnsweredPolls {
                 .toList();
     }
 
-    /** Returns whether clients may be away that {@link #away} does not know. */
+    /**
+     * Returns whether {@link #away} may be missing clients because the limit was reached recently.
+     */
     synchronized boolean isIncomplete() {
         return lostNanos.isPresent() && runtime.nanos() - lostNanos.getAsLong() < KEPT.toNanos();
     }

@@ -24,10 +24,11 @@ public final class LocalClients implements ClientDirectory {
     private final Supplier<List<PushSample>> pushes;
 
     /**
-     * Creates the directory of a node.
+     * Creates the client directory of a node.
      *
-     * @param resources returns those of this node, or nothing where they are not measured
-     * @param pushes returns those of the last minutes
+     * @param resources a supplier of this node's resource usage, which returns an empty list if
+     *     usage is not measured
+     * @param pushes a supplier of the push statistics of the last few minutes
      */
     public LocalClients(
             PushDispatcher dispatcher,

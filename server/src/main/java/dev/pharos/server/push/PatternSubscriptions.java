@@ -13,13 +13,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Subscriptions of connected clients to all services, or all configurations, whose names match a
+ * Manages the subscriptions of clients to all services, or all configurations, whose names match a
  * pattern.
  *
- * <p>A change costs a comparison with each distinct pattern, and nothing while there are none.
- * Thread: any; never blocks.
+ * <p>Each added or removed name is compared once with each distinct pattern. If there are no
+ * patterns, a change costs nothing. Thread-safe and non-blocking.
  *
- * @param <N> name of a service or of a configuration
+ * @param <N> the type of the name of a service or a configuration
  */
 public final class PatternSubscriptions<N> {
     private final Executor loop;
@@ -34,10 +34,17 @@ public final class PatternSubscriptions<N> {
         private final Predicate<N> isReadable;
         private final NameListener<N> listener;
 
-        /** The limit of names less those that match; at 0, the client learns of no new ones. */
+        /**
+         * The number of further names that may match before the limit is reached. At 0, the client
+         * is no longer notified of new names.
+         */
         private final AtomicInteger vacancies = new AtomicInteger(Integer.MAX_VALUE / 2);
 
-        /** {@code isReadable} returns whether the client may know of a name. */
+        /**
+         * Creates a subscription.
+         *
+         * @param isReadable a test of whether the client is allowed to see a name
+         */
         public Subscription(
                 NamePattern pattern,
                 PushChannel channel,
@@ -49,7 +56,10 @@ public final class PatternSubscriptions<N> {
             this.listener = listener;
         }
 
-        /** Sets the number of names that may be added; negative if too many match already. */
+        /**
+         * Sets the number of further names that may match. The number is negative if too many names
+         * match already.
+         */
         public void setVacancies(int names) {
             vacancies.set(names);
         }
@@ -70,10 +80,10 @@ public final class PatternSubscriptions<N> {
     }
 
     /**
-     * Adds a subscription, which replaces that of the same client to the same pattern. Changes that
-     * are published from now on are sent.
+     * Adds a subscription, which receives all changes that are published from now on. It replaces
+     * any subscription of the same client to the same pattern.
      *
-     * <p>Fails: {@code TooLarge}, if there would be more than {@code patternsMax} patterns.
+     * <p>Throws a {@code TooLarge} fault if there would be more than {@code patternsMax} patterns.
      */
     public synchronized void add(Subscription<N> subscription, int patternsMax) {
         Map<PushChannel, Subscription<N>> same = byPattern.get(subscription.pattern);
@@ -87,7 +97,10 @@ public final class PatternSubscriptions<N> {
         end(same.put(subscription.channel, subscription));
     }
 
-    /** Ends the subscription of a client to a pattern; no effect if there is none. */
+    /**
+     * Ends the subscription of a client to a pattern. Does nothing if there is no such
+     * subscription.
+     */
     public synchronized void remove(NamePattern pattern, PushChannel channel) {
         byPattern.computeIfPresent(pattern, (_, same) -> without(same, channel));
     }
@@ -116,8 +129,8 @@ public final class PatternSubscriptions<N> {
     }
 
     /**
-     * Notifies the subscribed clients of a name that was added or removed. Order: after this was
-     * published.
+     * Notifies the subscribed clients that a name was added or removed. Call this after the change
+     * has been published.
      */
     public void changed(N name, boolean isAdded) {
         if (!byPattern.isEmpty()) {

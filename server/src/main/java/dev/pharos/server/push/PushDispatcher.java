@@ -35,22 +35,23 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * Dispatches changes of services and configurations to subscribed clients.
+ * Sends changes of services and configurations to subscribed clients.
  *
- * <p>All state belongs to one loop; every public method posts to it and returns. A change of a
- * service is sent after a window in which further changes are collected. The window is short after
- * a quiet time and grows while changes continue, so a single change arrives within milliseconds,
- * and a storm of changes costs two messages a second per subscriber. The message always contains
- * the newest view. If the acknowledgement is missing, the newest view is sent again after a growing
- * pause, and nothing else happens: a dead client is detected by its connection.
+ * <p>Changes of a service are collected for a short window, and then the newest view is sent. The
+ * window grows while changes continue. So a single change arrives within milliseconds, and a burst
+ * of changes costs only two messages per second for each subscriber.
  *
- * <p>Limit: throws {@code Busy} if more requests wait for the loop than allowed, and {@code
- * Unavailable} if subscriptions use all memory for them. Unsubscribing is never refused. Thread:
- * any; never blocks.
+ * <p>If a client does not acknowledge a push, the newest view is sent again with a growing delay.
+ * The dispatcher never disconnects a client, because the connection itself detects dead clients.
+ *
+ * <p>Methods throw a {@code Busy} fault if too many requests are queued, and an {@code Unavailable}
+ * fault if subscriptions have reached their memory limit. {@link #removeChannel} is never refused.
+ * All methods are thread-safe and non-blocking, because they pass their work to a single loop that
+ * owns the state.
  */
 public final class PushDispatcher {
-    // Memory without the names, measured in a heap.
-    private static final long SUBJECT_BYTES = 300;
+    // The memory per entry without its names, as measured in a real heap.
+    private static final long WATCHED_BYTES = 300;
     private static final long SUBSCRIPTION_BYTES = 400;
     private static final long LISTENER_BYTES = 200;
 
@@ -63,20 +64,26 @@ public final class PushDispatcher {
     private final PatternSubscriptions<ServiceName> servicePatterns;
     private final PatternSubscriptions<ConfigKey> configPatterns;
 
-    /** Changed only on the loop; read by any thread, to find out whether anyone is subscribed. */
+    /**
+     * The services that have subscribers. Only the loop changes this map, but any thread may read
+     * it.
+     */
     private final Map<ServiceName, WatchedService> services = new ConcurrentHashMap<>();
 
-    /** As {@link #services}. */
+    /**
+     * The configurations that have listeners. Only the loop changes this map, but any thread may
+     * read it.
+     */
     private final Map<ConfigKey, WatchedConfig> configs = new ConcurrentHashMap<>();
 
     /**
-     * Changed only on the loop; read by any thread, to find out whether a client already listens to
-     * a configuration.
+     * The subscriptions of each client. Only the loop changes this map. Other threads read it to
+     * check whether a client already listens to a configuration.
      */
     private final Map<PushChannel, ClientSubscriptions> clientSubscriptions =
             new ConcurrentHashMap<>();
 
-    /** Memory used by all subscriptions and listeners; changed only on the loop. */
+    /** The memory that all subscriptions and listeners use. Only the loop changes this value. */
     private final AtomicLong bytes = new AtomicLong();
 
     private final LongAdder serviceChanges = new LongAdder();
@@ -142,9 +149,9 @@ public final class PushDispatcher {
     /**
      * Notifies {@code channel} of changes of a service from now on.
      *
-     * @param current returns the current view. It is sent once, after a while, unless a change was
-     *     sent before: clients of 2.x and 3.x ignore the response to a subscription that they renew
-     *     after a reconnect
+     * @param current a supplier of the current view. The view is pushed once after a short delay,
+     *     unless a change was pushed first. This is needed because 2.x and 3.x clients ignore the
+     *     response when they resubscribe after a reconnect.
      */
     public void subscribe(
             ServiceName service,
@@ -165,7 +172,10 @@ public final class PushDispatcher {
                 });
     }
 
-    /** Ends the subscription with this spelling of {@code clusters}; others of the client stay. */
+    /**
+     * Ends the client's subscription that has exactly this {@code clusters} string. Its other
+     * subscriptions are kept.
+     */
     public void unsubscribe(ServiceName service, String clusters, PushChannel channel) {
         request(
                 () -> {
@@ -185,14 +195,17 @@ public final class PushDispatcher {
                 });
     }
 
-    /** Turns pushes about services on or off. Changes in between are sent once, afterwards. */
+    /**
+     * Turns pushes about services on or off. When pushes are turned on again, each service that has
+     * changed is pushed once.
+     */
     public void setPushing(boolean isWanted) {
         pushing = isWanted;
     }
 
     /**
-     * Notifies {@code channel} of changes of a configuration from now on. Needs no additional
-     * memory if it already listens.
+     * Notifies {@code channel} of changes of a configuration from now on. The memory limit does not
+     * apply if the channel already listens to the configuration.
      */
     public void watch(ConfigKey key, PushChannel channel) {
         ClientSubscriptions known = clientSubscriptions.get(channel);
@@ -239,14 +252,16 @@ public final class PushDispatcher {
     }
 
     /**
-     * Processes a new view of a service. It may overtake an earlier subscription, whose client then
-     * gets the current view after a while.
+     * Pushes a new view of a service to its subscribers. Call this in the order in which the state
+     * machine publishes views.
      *
-     * <p>Order: as published by the state machine.
+     * <p>The view may be processed before a subscription that was requested earlier. That
+     * subscriber then gets the current view after a short delay.
      */
     public void changed(ServiceName service, EncodedValue<ServiceView> view) {
         serviceChanges.increment();
-        // In this order: a subscription is no longer waiting only when its service is there.
+        // Read the counter before the map. A subscription adds its service to the map before it
+        // decrements the counter, so this order cannot miss it.
         boolean isAwaited = waiting.get() > 0 || services.containsKey(service);
         if (isAwaited && unseen.put(service, view) == null) {
             long sinceNanos = runtime.nanos();
@@ -256,7 +271,8 @@ public final class PushDispatcher {
 
     /** Processes the change or removal of a configuration. */
     public void changed(ConfigKey key) {
-        // In this order, as for services; a later listener reads the new view itself.
+        // Read the counter before the map, as for services. A listener that is added later reads
+        // the new view itself.
         if (waiting.get() == 0 && !configs.containsKey(key)) {
             return;
         }
@@ -270,13 +286,13 @@ public final class PushDispatcher {
                 });
     }
 
-    /** Returns the clients that subscribe or listen to something. */
+    /** Returns the clients that have at least one subscription or listener. */
     public CompletionStage<List<Subscriber>> clients() {
         return query(
                 () -> clientSubscriptions.keySet().stream().map(PushChannel::subscriber).toList());
     }
 
-    /** Returns what the clients at some IP addresses subscribe and listen to. */
+    /** Returns the subscriptions and listeners of the clients at the given IP addresses. */
     public CompletionStage<List<ClientInterests>> interests(Set<String> ips) {
         return query(
                 () ->
@@ -287,9 +303,9 @@ public final class PushDispatcher {
     }
 
     /**
-     * Returns the addresses of the clients that subscribe or listen in some namespaces. Reads the
-     * names of all watched services and configurations on the calling thread, and uses the loop
-     * only if some of them are in these namespaces.
+     * Returns the IP addresses of the clients that subscribe or listen in the given namespaces. The
+     * calling thread scans the names of all watched services and configurations. The loop is used
+     * only if that scan finds a match.
      */
     public CompletionStage<Map<Namespace, Set<String>>> addressesIn(Set<Namespace> namespaces) {
         var subscribed =
@@ -325,12 +341,12 @@ public final class PushDispatcher {
                 loop);
     }
 
-    /** Returns how often any service has changed. */
+    /** Returns the total number of service changes so far. */
     public long serviceChanges() {
         return serviceChanges.sum();
     }
 
-    /** Returns the clients whose acknowledgement of a notification is missing now. */
+    /** Returns the clients that currently have an unacknowledged push. */
     public Set<Subscriber> slowSubscribers() {
         Set<Subscriber> slow = new HashSet<>(serviceRetries.unacknowledged());
         slow.addAll(configRetries.unacknowledged());
@@ -353,7 +369,10 @@ public final class PushDispatcher {
                 loop);
     }
 
-    /** Returns the services that a client subscribes to; empty if it is not connected here. */
+    /**
+     * Returns the services that a client subscribes to, or empty if the client is not connected to
+     * this node.
+     */
     public CompletionStage<Optional<Set<ServiceName>>> subscribedBy(String subscriberId) {
         return query(
                 () ->
@@ -377,7 +396,10 @@ public final class PushDispatcher {
         return answeredPolls;
     }
 
-    /** Returns the listeners of some configurations, also those that are between two polls. */
+    /**
+     * Returns the listeners of the given configurations, including clients that are between two
+     * long polls.
+     */
     CompletionStage<List<Listener>> listeners(List<ConfigKey> keys) {
         return query(
                 () -> {
@@ -429,11 +451,14 @@ public final class PushDispatcher {
         return answer;
     }
 
-    /** Runs a client's request on the loop. Refuses it if too many wait; the client repeats it. */
+    /**
+     * Runs a client's request on the loop. Throws a {@code Busy} fault if too many requests are
+     * queued, and the client then retries.
+     */
     private void request(Runnable task) {
         if (waiting.incrementAndGet() > settings.queueCapacity()) {
             waiting.decrementAndGet();
-            throw new FaultException(new Fault.Busy("push", settings.queueCapacity()));
+            throw new FaultException(new Fault.Busy("the push queue", settings.queueCapacity()));
         }
         loop.execute(
                 () -> {
@@ -446,9 +471,9 @@ public final class PushDispatcher {
         PushSettings.Memory memory = settings.memory();
         if (bytes.get() + waiting.get() * SUBSCRIPTION_BYTES > memory.max()) {
             throw FaultException.unavailable(
-                    "subscriptions and listeners use all of the %d MB for them (%s)"
+                    "subscriptions and listeners have reached their memory limit of %d MB (%s)"
                             .formatted(memory.max() >> 20, memory.key()),
-                    "give the node a larger heap, or the clients more nodes");
+                    "give the node a larger heap, or spread the clients over more nodes");
         }
     }
 
@@ -469,12 +494,12 @@ public final class PushDispatcher {
 
     private static long bytes(ServiceName service) {
         int named = service.group().length() + service.name().length();
-        return SUBJECT_BYTES + service.namespace().id().length() + named;
+        return WATCHED_BYTES + service.namespace().id().length() + named;
     }
 
     private static long bytes(ConfigKey key) {
         int named = key.group().length() + key.dataId().length();
-        return SUBJECT_BYTES + key.namespace().id().length() + named;
+        return WATCHED_BYTES + key.namespace().id().length() + named;
     }
 
     private void publishUnseen(ServiceName service, long sinceNanos) {

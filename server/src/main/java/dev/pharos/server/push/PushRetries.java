@@ -15,11 +15,11 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 
 /**
- * Repeats notifications that were not acknowledged, after a pause that doubles each time. If a
- * client misses several notifications about the same watched, only one is repeated, because it
- * contains the newest state.
+ * Retries notifications that were not acknowledged, after a delay that doubles each time. If a
+ * client misses several notifications about the same service or configuration, a single retry is
+ * enough, because it carries the newest state.
  *
- * <p>Thread: only the dispatcher's loop; acknowledgements arrive on any thread.
+ * <p>Use this class only on the dispatcher's loop. Acknowledgements may arrive on any thread.
  */
 final class PushRetries {
     private final NodeRuntime runtime;
@@ -28,23 +28,32 @@ final class PushRetries {
     private final Meter meter;
     private final Set<PendingRetry> due = new HashSet<>();
 
-    /** Changed only on the loop; read by any thread. */
+    /**
+     * The delay before the next retry of each unacknowledged notification. Only the loop changes
+     * this map, but any thread may read it.
+     */
     private final Map<PendingRetry, Duration> pauses = new ConcurrentHashMap<>();
 
     /** Service or configuration that clients are notified about. */
     interface Watched {
         /**
-         * Returns whether the client is still subscribed; its acknowledgement may arrive after it
-         * has unsubscribed.
+         * Returns whether the client is still subscribed. An acknowledgement may arrive after the
+         * client has unsubscribed.
          */
         boolean hasSubscriber(PushChannel channel);
     }
 
-    /** Watched and client of a repeated notification, both compared by identity. */
+    /**
+     * Identifies a retry by its service or configuration and by its client. Both are compared by
+     * identity.
+     */
     private record PendingRetry(Watched watched, PushChannel channel) {}
 
     /**
-     * Metrics of notifications: the time until the acknowledgement, and the number of missing ones.
+     * The metrics of notifications.
+     *
+     * @param arrivals the time from a change until its acknowledgement
+     * @param missing the number of missing acknowledgements
      */
     record Meter(Histogram arrivals, LongAdder missing) {}
 
@@ -64,8 +73,8 @@ final class PushRetries {
     /**
      * Returns the callback for a notification.
      *
-     * @param sinceNanos time of the change
-     * @param resend sends the notification again
+     * @param sinceNanos the time of the change
+     * @param resend an action that sends the notification again
      */
     ChangeEvent.Acknowledgement acknowledgement(
             Watched watched, PushChannel channel, long sinceNanos, Runnable resend) {
@@ -87,7 +96,7 @@ final class PushRetries {
         };
     }
 
-    /** Returns the clients with a missing acknowledgement. Thread: any. */
+    /** Returns the clients that currently have an unacknowledged notification. Thread-safe. */
     Set<Subscriber> unacknowledged() {
         return pauses.keySet().stream()
                 .map(retry -> retry.channel().subscriber())

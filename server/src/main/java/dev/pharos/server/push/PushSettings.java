@@ -3,13 +3,14 @@ package dev.pharos.server.push;
 import java.time.Duration;
 
 /**
- * Settings of the push dispatcher.
+ * The settings of the push dispatcher.
  *
- * @param windowMin window in which changes of a service are collected after a quiet time
- * @param windowMax limit to which the window doubles while changes continue
- * @param retryMin pause after the first missing acknowledgement; doubles with each further one
- * @param queueCapacity limit of client requests that wait for the dispatcher
- * @param memory limit of the memory for subscriptions and listeners
+ * @param windowMin the shortest time for which changes of a service are collected before a push
+ * @param windowMax the longest such time. The window doubles up to this limit while changes
+ *     continue.
+ * @param retryMin the delay before the first retry of a push. It doubles with each further retry.
+ * @param queueCapacity the maximum number of client requests that wait for the dispatcher
+ * @param memory the memory limit for subscriptions and listeners
  */
 public record PushSettings(
         Duration windowMin,
@@ -19,9 +20,10 @@ public record PushSettings(
         int queueCapacity,
         Memory memory) {
     /**
-     * Memory limit. Unit: bytes.
+     * A memory limit.
      *
-     * @param key the setting with the limit
+     * @param key the name of the setting that defines the limit
+     * @param max the limit in bytes
      */
     public record Memory(String key, long max) {}
 }

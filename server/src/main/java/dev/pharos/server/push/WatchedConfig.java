@@ -7,7 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A configuration with its listeners. Thread: only the dispatcher's loop. */
+/** A configuration with its listeners. Use it only on the dispatcher's loop. */
 final class WatchedConfig implements PushRetries.Watched {
     private final Set<PushChannel> watchers = LinkedHashSet.newLinkedHashSet(1);
     private final PushRetries retries;
@@ -25,7 +25,7 @@ final class WatchedConfig implements PushRetries.Watched {
         watchers.add(channel);
     }
 
-    /** Removes a listener, and returns whether it was the last one. */
+    /** Removes a listener. Returns whether no listeners are left. */
     boolean unwatch(PushChannel channel) {
         watchers.remove(channel);
         retries.cancel(this, channel);

@@ -18,11 +18,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A service with its subscribers. Thread: only the dispatcher's loop. */
+/** A service with its subscribers. Use it only on the dispatcher's loop. */
 final class WatchedService implements PushRetries.Watched {
     /**
-     * Changes count as a storm while the time between them is less than this number of shortest
-     * windows.
+     * Changes count as a burst while the time between them is less than this multiple of the
+     * shortest window.
      */
     private static final int STORM_WINDOWS = 3;
 
@@ -42,7 +42,10 @@ final class WatchedService implements PushRetries.Watched {
     private long sinceNanos;
 
     /**
-     * {@code pushing}: returns whether pushes are turned on; notifications wait while they are off.
+     * Creates a service without subscribers.
+     *
+     * @param pushing a test of whether pushes are turned on. Notifications are delayed while they
+     *     are off.
      */
     WatchedService(
             NodeRuntime runtime,
@@ -61,10 +64,10 @@ final class WatchedService implements PushRetries.Watched {
     }
 
     /**
-     * Adds a subscription, and returns false if there is the same one already.
+     * Adds a subscription. Returns false if the same subscription already exists.
      *
-     * @param current returns the view that a new subscriber gets if no change was sent to it by
-     *     then
+     * @param current a supplier of the current view. The new subscriber gets this view after a
+     *     short delay, unless a change is pushed first.
      */
     boolean subscribe(
             PushChannel channel, String clusters, Supplier<EncodedValue<ServiceView>> current) {
@@ -120,7 +123,7 @@ final class WatchedService implements PushRetries.Watched {
         return subscribers.isEmpty();
     }
 
-    /** Removes a client, and returns whether it was the last subscriber. */
+    /** Removes all subscriptions of a client. Returns whether no subscribers are left. */
     boolean unsubscribe(PushChannel channel) {
         subscribers.remove(channel);
         retries.cancel(this, channel);
@@ -154,8 +157,8 @@ final class WatchedService implements PushRetries.Watched {
     }
 
     /**
-     * Doubles the window while changes continue, and halves it for each half window without a
-     * change.
+     * Returns the next window. The window doubles while changes continue. It is halved each time
+     * that half a window passes without a change.
      */
     private Duration nextWindow(long quietNanos) {
         long nanos = window.toNanos();
@@ -201,7 +204,7 @@ final class WatchedService implements PushRetries.Watched {
         }
     }
 
-    /** Returns false if the client is no longer subscribed. */
+    /** Pushes a view to one subscription. Returns false if the client is no longer subscribed. */
     private boolean push(
             PushChannel channel, String clusters, EncodedValue<ServiceView> view, long since) {
         Set<String> spellings = subscribers.get(channel);
@@ -217,7 +220,10 @@ final class WatchedService implements PushRetries.Watched {
         return true;
     }
 
-    /** Sends the newest view; {@code lost} if there was no change since this subscription began. */
+    /**
+     * Retries a push with the newest view. If no change has been recorded yet, resends the view
+     * {@code lost}.
+     */
     private void pushAgain(PushChannel channel, EncodedValue<ServiceView> lost) {
         if (newest == null) {
             newest = lost;

@@ -1,7 +1,7 @@
 /**
- * Subscriptions of clients: coalescing of changes, delivery and retry.
+ * Manages the subscriptions of clients, and coalesces, delivers and retries their notifications.
  *
- * <p>{@code DESIGN.md} beside this file describes the trade-offs.
+ * <p>{@code DESIGN.md} in this folder describes the trade-offs.
  */
 @NullMarked
 package dev.pharos.server.push;

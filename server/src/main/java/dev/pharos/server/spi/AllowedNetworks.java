@@ -6,18 +6,22 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The addresses that a node may send health checks and UDP pushes to. Clients name these addresses,
- * so without a limit anybody who may register could make the node send anywhere.
+ * The addresses that a node may send health checks and UDP pushes to. Clients choose these
+ * addresses. So without this restriction, any client could make the node send traffic to any host.
  *
- * <p>Written as networks in CIDR notation, separated by commas; {@code !} before one excludes it.
- * The smallest network that contains an address decides, and an address in none is not allowed.
+ * <p>The list consists of networks in CIDR notation, separated by commas. A leading {@code !}
+ * excludes a network. The smallest network that contains an address decides whether it is allowed.
+ * An address outside all listed networks is not allowed.
  */
 public final class AllowedNetworks {
-    /** All but link-local addresses, where clouds serve credentials, and multicast addresses. */
+    /**
+     * The default list. It allows every address except multicast and link-local addresses. Cloud
+     * providers serve credentials at link-local addresses.
+     */
     public static final String STANDARD =
             "0.0.0.0/0,::/0,!169.254.0.0/16,!fe80::/10,!224.0.0.0/4,!ff00::/8";
 
-    /** This machine alone. */
+    /** A list that allows only this machine. */
     public static final String LOOPBACK = "127.0.0.0/8,::1";
 
     private static final Comparator<Network> DECIDING_FIRST =
@@ -33,13 +37,13 @@ public final class AllowedNetworks {
             String[] parts = text.substring(isExcluded ? 1 : 0).split("/", 2);
             // The JDK would read "10.1" as 10.0.0.1.
             if (!parts[0].contains(":") && !parts[0].matches("\\d+(\\.\\d+){3}")) {
-                throw new IllegalArgumentException("not an address: " + parts[0]);
+                throw new IllegalArgumentException("not an IP address: " + parts[0]);
             }
             InetAddress base = InetAddress.ofLiteral(parts[0]);
             int allBits = base.getAddress().length * Byte.SIZE;
             int prefixBits = parts.length == 1 ? allBits : Integer.parseInt(parts[1]);
             if (prefixBits < 0 || prefixBits > allBits) {
-                throw new IllegalArgumentException("not a prefix length: " + prefixBits);
+                throw new IllegalArgumentException("invalid prefix length: " + prefixBits);
             }
             return new Network(base, prefixBits, !isExcluded);
         }
@@ -62,7 +66,10 @@ public final class AllowedNetworks {
         this.networks = networks;
     }
 
-    /** Parses a list. Fails: {@code IllegalArgumentException} for an entry that is no network. */
+    /**
+     * Parses a list of networks. Throws an {@code IllegalArgumentException} if an entry is not a
+     * valid network.
+     */
     public static AllowedNetworks parse(String text) {
         return new AllowedNetworks(
                 Arrays.stream(text.split("[,\\s]+", -1))

@@ -6,14 +6,16 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Origin of a request, as far as it is known.
+ * The sender of a request, as far as it is known.
  *
- * @param ip the source address; or the claimed one, in the APIs where Nacos believes that
- * @param agent the client's name and version; empty if it sends none
- * @param app the application that the client names; empty if it names none
- * @param user the authenticated user; empty where no login is needed
- * @param claimedIp the address that a proxy or the client itself names; else the source address
- * @param token an access token that was sent although no login is needed; not checked yet
+ * @param ip the source address. In APIs where Nacos trusts the claimed address, this is the claimed
+ *     address.
+ * @param agent the client's name and version, or an empty string
+ * @param app the application name that the client sent, or an empty string
+ * @param user the authenticated user, or an empty string if no login is required
+ * @param claimedIp the address that a proxy or the client reports, or else the source address
+ * @param token an access token that the client sent although no login is required. It has not been
+ *     verified yet.
  */
 public record Caller(
         String ip,
@@ -22,29 +24,35 @@ public record Caller(
         String user,
         String claimedIp,
         Optional<String> token) {
-    /** User name of whoever owns the data folder of a node, and so may do everything. */
+    /**
+     * The user name of a caller who has access to the node's data folder. This caller has all
+     * rights.
+     */
     public static final String OPERATOR = "(operator)";
 
-    /** User name of tools with the configured identity of a server. */
+    /** The user name of a tool that authenticates with the configured server identity. */
     public static final String SERVER = "(server)";
 
     /** User names that no account can have. */
     public static final List<String> BUILT_IN = List.of(OPERATOR, SERVER);
 
-    /** This node, for what it does without being asked. */
+    /** The caller for work that this node starts by itself. */
     public static final Caller NODE = new Caller("127.0.0.1", "", "", SERVER);
 
-    /** Creates a caller with one address. */
+    /** Creates a caller whose claimed address is its source address. */
     public Caller(String ip, String agent, String app, String user) {
         this(ip, agent, app, user, ip);
     }
 
-    /** Creates a caller that has sent no unchecked token. */
+    /** Creates a caller without an unverified token. */
     public Caller(String ip, String agent, String app, String user, String claimedIp) {
         this(ip, agent, app, user, claimedIp, Optional.empty());
     }
 
-    /** Keeps a token that no login has checked, for the few uses that want to know the user. */
+    /**
+     * Returns a copy that holds the unverified token, if the caller is not logged in. A few
+     * operations use this token to identify the user.
+     */
     public Caller withToken(Supplier<Optional<String>> sent) {
         return user.isEmpty() ? new Caller(ip, agent, app, user, claimedIp, sent.get()) : this;
     }
@@ -53,7 +61,7 @@ public record Caller(
         return new Caller(ip, agent, app, name, claimedIp);
     }
 
-    /** Does not show the token, because values end up in log lines. */
+    /** Leaves out the token, because this text may be written to the log file. */
     @Override
     public String toString() {
         return user.isEmpty() ? ip : user + "@" + ip;

@@ -6,28 +6,28 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Server that knows the passwords and groups of people, such as Active Directory.
+ * A server that stores the passwords and groups of people, such as Active Directory.
  *
- * <p>Fails: {@code Unavailable}, thrown, if the directory gives no answer that can be used. Thread:
- * any; blocks.
+ * <p>Methods throw an {@code Unavailable} fault if the directory gives no usable response. They are
+ * thread-safe, and block the caller unless stated otherwise.
  */
 public interface Directory {
     /**
-     * Person whose password was right.
+     * A person who has logged in with the correct password.
      *
-     * @param id the same for all names of the person
-     * @param names with which the person can log in, as the directory spells them; sorted
-     * @param roles those of {@link Directory#roles} that the groups of the person give
+     * @param id an id that is the same for all login names of the person
+     * @param names the login names of the person, sorted and spelled as in the directory
+     * @param roles the roles that the person's groups grant, a subset of {@link Directory#roles}
      */
     record Person(String id, List<String> names, Set<String> roles) {}
 
-    /** Returns the person if exactly one has this name, and the password is right. */
+    /** Returns the person with this name if the name is unique and the password is correct. */
     Optional<Person> authenticate(String name, String password);
 
-    /** Returns whether the directory finds this person, and nobody else, by a name. */
+    /** Returns whether a search for the name finds this person and nobody else. */
     boolean isNameOf(String name, Person person);
 
-    /** Returns all roles that groups give. Never blocks. */
+    /** Returns all roles that directory groups can grant. Never blocks. */
     Set<String> roles();
 
     /** Returns how long one request to the directory may take. Never blocks. */

@@ -1,9 +1,10 @@
 package dev.pharos.server.spi;
 
 /**
- * Host and HTTP port of a node. It may change; the node's identity is its node id.
+ * The host and HTTP port of a node. The address may change, so nodes are identified by their node
+ * id instead.
  *
- * @param host a name, an IPv4 address, or an IPv6 address without brackets
+ * @param host a host name, an IPv4 address, or an IPv6 address without brackets
  */
 public record NodeAddress(String host, int port) implements Comparable<NodeAddress> {
     @Override

@@ -5,22 +5,22 @@ import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
 /**
- * Source of time, timers, threads and random numbers. All other code takes them only from here, so
- * that a simulation can replace them.
+ * Provides clocks, timers, threads and random numbers. All other code gets them from this
+ * interface, so that a simulation can replace them.
  */
 public interface NodeRuntime {
     /**
-     * Returns the wall clock time, which operators may set back; no decision may depend on it.
-     * Unit: milliseconds since 1970.
+     * Returns the wall clock time in milliseconds since 1970. Operators may set this clock back, so
+     * no decision may depend on it.
      */
     long millis();
 
-    /** Returns a monotonic time. Unit: nanoseconds from an arbitrary origin. */
+    /** Returns the time of a monotonic clock, in nanoseconds from an arbitrary origin. */
     long nanos();
 
     /**
-     * Returns a monotonic time to measure durations, independent of the wall clock. Unit:
-     * milliseconds from the same arbitrary origin; not comparable between nodes.
+     * Returns {@link #nanos} in milliseconds. Use it to measure durations. Values from different
+     * nodes cannot be compared.
      */
     default long steadyMillis() {
         return nanos() / 1_000_000;
@@ -34,17 +34,17 @@ public interface NodeRuntime {
     Executor loop(String name);
 
     /**
-     * Returns an executor that runs each task on a virtual thread, where it may block. A task that
-     * throws ends the node.
+     * Returns an executor that runs each task on a virtual thread, where it may block. If a task
+     * throws an exception, the node stops.
      */
     Executor tasks();
 
-    /** Runs a task on {@code executor} after {@code delay}. Thread: never blocks. */
+    /** Schedules a task to run on {@code executor} after {@code delay}. Never blocks. */
     Timer after(Duration delay, Executor executor, Runnable task);
 
     /**
-     * Runs a task on {@code executor} for as long as the node runs, with this pause before each
-     * run.
+     * Runs a task on {@code executor} repeatedly until the node stops. Waits for {@code interval}
+     * before each run.
      */
     default void every(Duration interval, Executor executor, Runnable task) {
         new RepeatingTimer().start(this, interval, executor, task);
@@ -52,7 +52,7 @@ public interface NodeRuntime {
 
     /** Scheduled task. */
     interface Timer {
-        /** Cancels the task; no effect once it has started. */
+        /** Cancels the task. Does nothing if the task has already started. */
         void cancel();
     }
 }

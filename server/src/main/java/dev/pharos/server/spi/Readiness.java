@@ -3,23 +3,29 @@ package dev.pharos.server.spi;
 import dev.pharos.core.model.Fault;
 import java.util.Optional;
 
-/** Tells whether clients should use this node. Thread: any; never blocks. */
+/** Reports whether clients should use this node. Thread-safe and non-blocking. */
 public interface Readiness {
-    /** Readiness of a node that runs alone. */
+    /** The readiness of a standalone node, which is always ready. */
     Readiness ALWAYS = Optional::empty;
 
-    /** Returns why clients should use another node: this one is sick, drained or removed. */
+    /**
+     * Returns the reason why clients should use another node, or empty if this node is ready. A
+     * node is not ready if it is unhealthy, drained or removed.
+     */
     Optional<Fault> unreadyReason();
 
     /**
-     * Returns why this node is not ready. A drain, a database outage and a wrong store of
-     * configurations do not count, because the node still has all services.
+     * Like {@link #unreadyReason}, but ignores a drain, a database outage and a wrongly configured
+     * store. In those cases the node can still serve all services.
      */
     default Optional<Fault> outageReason() {
         return unreadyReason();
     }
 
-    /** Returns why this node serves no client at all, if it was removed from its cluster. */
+    /**
+     * Returns a fault if this node was removed from its cluster. Such a node serves no clients at
+     * all.
+     */
     default Optional<Fault> removedReason() {
         return Optional.empty();
     }

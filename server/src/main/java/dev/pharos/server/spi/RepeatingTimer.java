@@ -4,19 +4,20 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /**
- * Runs a task again and again until it is closed. The interval is the pause between two runs, so
- * runs never overlap. Thread: any.
+ * Runs a task repeatedly until the timer is closed. The interval is the pause between two runs, so
+ * runs never overlap. Thread-safe.
  */
 public final class RepeatingTimer implements AutoCloseable {
     private volatile boolean closed;
 
-    /** Runs the task for the first time after one interval. */
+    /** Starts the timer. The first run happens after one interval. */
     public void start(NodeRuntime runtime, Duration interval, Executor executor, Runnable task) {
         runtime.after(interval, executor, () -> run(runtime, interval, executor, task));
     }
 
     /**
-     * Runs the task for the first time at once. The task runs on a virtual thread, and may block.
+     * Starts the timer, with the first run happening immediately. The task runs on a virtual
+     * thread, and may block.
      */
     public void startNow(NodeRuntime runtime, Duration interval, Runnable task) {
         runtime.tasks().execute(() -> run(runtime, interval, runtime.tasks(), task));

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Unwraps failures of completion stages from the exceptions that {@code java.util.concurrent} puts
- * around them.
+ * Helpers for failed completion stages. They unwrap the original exception from the wrappers that
+ * {@code java.util.concurrent} adds.
  */
 public final class StageFailures {
     private StageFailures() {}
@@ -31,14 +31,19 @@ public final class StageFailures {
         return cause;
     }
 
-    /** Returns the fault with which a request was refused; empty if the failure is a defect. */
+    /**
+     * Returns the fault that a failure carries, or empty if the failure is an unexpected exception.
+     */
     public static Optional<Fault> fault(Throwable failure) {
         return cause(failure) instanceof FaultException refused
                 ? Optional.of(refused.fault())
                 : Optional.empty();
     }
 
-    /** Waits for a stage. Fails: with its own exception if that is unchecked. Blocks. */
+    /**
+     * Blocks until a stage completes, and returns its result. If the stage failed with an unchecked
+     * exception, rethrows that exception unwrapped.
+     */
     public static <T> T await(CompletionStage<T> stage) {
         try {
             return stage.toCompletableFuture().join();
@@ -47,13 +52,17 @@ public final class StageFailures {
         }
     }
 
-    /** Waits at most this long for a future to end, however it ends. Keeps an interrupt. */
+    /**
+     * Waits until a future completes or the timeout passes, and ignores any failure. Preserves the
+     * thread's interrupt flag.
+     */
     public static void awaitQuietly(Future<?> future, Duration timeout) {
         try {
             future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException _) { // the caller goes on with what there is
+            // The caller continues without the result.
+        } catch (ExecutionException | TimeoutException _) {
         }
     }
 

@@ -1,5 +1,6 @@
 /**
- * Interfaces between the state machines and services inside a node and the adapters around them.
+ * The interfaces that connect a node's state machines and services to its adapters, such as the
+ * APIs and the storage.
  */
 @NullMarked
 package dev.pharos.server.spi;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Work of the naming state machine that may change instances. */
+/** The kind of work in the naming state machine that caused a change of instances. */
 sealed interface ChangeSource {
     /** A command for ephemeral instances that is applied here. */
     record Applied(EphemeralCommand command) implements ChangeSource {}
@@ -16,13 +16,21 @@ sealed interface ChangeSource {
     /** A command of the replicated log. */
     record Committed(PersistentCommand command) implements ChangeSource {}
 
-    /** Writes of another node; {@code isWholeState} if they come from merging its state. */
+    /**
+     * Writes that were replicated from another node.
+     *
+     * @param isWholeState whether the writes come from merging that node's whole state
+     */
     record Replicated(NodeId from, boolean isWholeState) implements ChangeSource {}
 
-    /** Writes that another node has made for a request to this one. */
+    /** Writes that another node has returned for a request that this node forwarded to it. */
     record Answered(NodeId from) implements ChangeSource {}
 
-    /** A change in the liveness of other nodes; {@code gone} are those no longer in reach. */
+    /**
+     * A change in the liveness of other nodes.
+     *
+     * @param gone the nodes that have become unreachable
+     */
     record Liveness(List<NodeId> living, List<NodeId> gone) implements ChangeSource {
         static Liveness of(Optional<LiveNodes> before, LiveNodes now) {
             List<NodeId> earlier = before.map(Liveness::outOfReach).orElse(List.of());
@@ -39,6 +47,9 @@ sealed interface ChangeSource {
         }
     }
 
-    /** Snapshots, and commands that this node catches up with: nothing that happens now. */
+    /**
+     * A restored snapshot, or a command that this node replays while it catches up. These changes
+     * happened in the past, so they cause no events.
+     */
     record Past() implements ChangeSource {}
 }

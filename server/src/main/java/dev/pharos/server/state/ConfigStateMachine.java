@@ -39,11 +39,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Single writer of configurations and namespaces. It applies committed commands, saves the history,
- * publishes new views to readers and to the push dispatcher, and then completes the commands.
+ * The single writer of configurations and namespaces. It applies committed commands, saves the
+ * history, publishes new views to readers and to the push dispatcher, and then completes the
+ * commands.
  *
- * <p>Thread: commands arrive in the order of the log; views can be read from any thread, without a
- * lock.
+ * <p>Commands arrive in log order. Any thread can read the views without a lock.
  */
 public final class ConfigStateMachine implements ConfigReplica {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigStateMachine.class);
@@ -55,7 +55,7 @@ public final class ConfigStateMachine implements ConfigReplica {
     private final PublishedViews<ConfigKey, ConfigView> publishedViews = new PublishedViews<>();
     private final Map<ConfigKey, List<HistoryRow>> history = new ConcurrentHashMap<>();
 
-    /** Views of the {@code cipher-} configurations as they are stored. */
+    /** The views of the {@code cipher-} configurations before decryption. */
     private final Map<ConfigKey, ConfigView> storedCiphers = new ConcurrentSkipListMap<>();
 
     /** Views of the configurations that have gray releases. */
@@ -87,19 +87,19 @@ public final class ConfigStateMachine implements ConfigReplica {
                         "config", settings.queueCapacity(), runtime.loop("config"), this::publish);
     }
 
-    /** Turns notifications and log lines about changes on or off; initially on. */
+    /** Turns notifications and log lines about changes on or off. They are on by default. */
     void announceChanges(boolean isOn) {
         announcing = isOn;
         if (isOn) {
             LOG.info(
-                    "{} configurations, {} with a history, {} namespaces",
+                    "loaded {} configurations, {} with a history, {} namespaces",
                     publishedViews.all().size(),
                     history.size(),
                     namespaces.size());
         }
     }
 
-    /** Sets the status that tells whether the state here is complete. */
+    /** Sets the status that reports whether the local state is up to date. */
     public void setCatchUpStatus(CatchUpStatus status) {
         catchUp = status;
     }
@@ -112,14 +112,15 @@ public final class ConfigStateMachine implements ConfigReplica {
         return catchUp.staleReason();
     }
 
-    /** Fails: as {@link CatchUpStatus#requireCaughtUp}, thrown until this node has caught up. */
+    /**
+     * Throws a {@code FaultException} if this node has not caught up yet. See {@link
+     * CatchUpStatus#requireCaughtUp}.
+     */
     public void requireCaughtUp() {
         catchUp.requireCaughtUp();
     }
 
-    /**
-     * Sets how readers get the contents of {@code cipher-} configurations, and publishes them anew.
-     */
+    /** Sets the decryption for {@code cipher-} configurations, and publishes their views again. */
     public CompletionStage<Void> decryptWith(Decryption mapping) {
         return queue.deliver(
                 () -> {
@@ -134,7 +135,7 @@ public final class ConfigStateMachine implements ConfigReplica {
         return decryption;
     }
 
-    /** Returns the {@code cipher-} configurations as they are stored. */
+    /** Returns the {@code cipher-} configurations as they are stored, without decrypting them. */
     public Map<ConfigKey, ConfigView> storedCiphers() {
         return Collections.unmodifiableMap(storedCiphers);
     }
@@ -149,7 +150,7 @@ public final class ConfigStateMachine implements ConfigReplica {
         return queue.deliver(() -> state.apply(command, stamp));
     }
 
-    /** Applies all commands that {@code commits} passes in as one batch. */
+    /** Runs {@code commits}, and applies all commands that it submits as one batch. */
     void batch(Runnable commits) {
         queue.batch(commits);
     }
@@ -169,21 +170,24 @@ public final class ConfigStateMachine implements ConfigReplica {
     }
 
     /**
-     * Returns the result of a search. Fails: as {@link CatchUpStatus#findConclusively}, if nothing
-     * was found and this node may lack it.
+     * Runs a search and returns its result. Throws a {@code FaultException} if this node is too far
+     * behind to trust the result. See {@link CatchUpStatus#findConclusively}.
      */
     public <T> Optional<T> findConclusively(Supplier<Optional<T>> search) {
         return catchUp.findConclusively(search);
     }
 
-    /** Returns whether the configuration is not found here, but may exist. */
+    /**
+     * Returns whether the configuration is missing on this node while the node may be behind the
+     * cluster.
+     */
     public boolean mayBeMissing(ConfigKey key) {
         return catchUp.incompleteReason().isPresent() && find(key).isEmpty();
     }
 
     /**
-     * Returns the current view on this node; empty if it has neither a formal version nor gray
-     * releases.
+     * Returns the current view of a configuration, or empty if it has neither a formal version nor
+     * a gray release.
      */
     public Optional<EncodedValue<ConfigView>> find(ConfigKey key) {
         return publishedViews.find(key);
@@ -231,7 +235,7 @@ public final class ConfigStateMachine implements ConfigReplica {
         return Collections.unmodifiableCollection(withGrays.values());
     }
 
-    /** Returns the history of all configurations, in no order. */
+    /** Returns the history rows of all configurations, in no particular order. */
     public Stream<HistoryRow> historyRows() {
         return history.values().stream().flatMap(List::stream);
     }
@@ -241,13 +245,16 @@ public final class ConfigStateMachine implements ConfigReplica {
         return history.getOrDefault(key, List.of());
     }
 
-    /** Returns a history row with its body. Fails and blocks as {@link ConfigHistoryStore#load}. */
+    /**
+     * Returns a history row with its body. This method may block or fail in the same way as {@link
+     * ConfigHistoryStore#load}.
+     */
     public Optional<HistoryRow.RowWithBody> historyRow(long number) {
         Optional<HistoryRow.Body> body = configHistoryStore.load(number);
         if (body.isEmpty() && isKnown(number)) {
             throw FaultException.unavailable(
-                    "the body of history row " + number + " is lost",
-                    "other rows can be read; a backup may contain this one");
+                    "the content of history entry " + number + " is lost",
+                    "other entries can still be read, and a backup may contain the lost content");
         }
         return body.flatMap(found -> withBody(number, found));
     }
@@ -259,7 +266,7 @@ public final class ConfigStateMachine implements ConfigReplica {
     }
 
     private Optional<HistoryRow.RowWithBody> withBody(long number, HistoryRow.Body body) {
-        // A removed row is not found, although its body may not be deleted yet.
+        // Look up the row, because the body of a removed row may not have been deleted yet.
         return history(body.key()).stream()
                 .filter(row -> row.number() == number)
                 .findFirst()
@@ -271,7 +278,7 @@ public final class ConfigStateMachine implements ConfigReplica {
         return body.with(content.requireReadable());
     }
 
-    /** Returns the memory used by everything but the history. */
+    /** Returns the memory that the state uses without the history, in bytes. */
     @Override
     public long bytes() {
         return bytes;
@@ -282,7 +289,7 @@ public final class ConfigStateMachine implements ConfigReplica {
         return historyBytes;
     }
 
-    /** Returns the revision of the newest change; 0 before the first. */
+    /** Returns the revision of the newest change, or 0 if nothing has changed yet. */
     public long revision() {
         return revision;
     }
@@ -298,8 +305,8 @@ public final class ConfigStateMachine implements ConfigReplica {
     }
 
     /** Returns the capacity of a group or namespace. */
-    public Capacity capacity(Capacity.Scope subject) {
-        return capacities.getOrDefault(subject, Capacity.STANDARD);
+    public Capacity capacity(Capacity.Scope scope) {
+        return capacities.getOrDefault(scope, Capacity.STANDARD);
     }
 
     private void publish() {
@@ -371,7 +378,10 @@ public final class ConfigStateMachine implements ConfigReplica {
         }
     }
 
-    /** Logs a change with its author, on every node. All changes of one batch show the last md5. */
+    /**
+     * Logs a change and its author. Every node logs every change. If a batch changes a
+     * configuration several times, each line shows the final md5.
+     */
     private void log(HistoryRow row) {
         String gray = row.gray().map(GrayRelease.Rule::name).orElse("");
         Optional<ConfigView> view = state.view(row.key());

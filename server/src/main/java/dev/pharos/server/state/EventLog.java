@@ -16,21 +16,21 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * Latest events of services, in memory. They stay when their service is gone, until the space is
- * needed.
+ * Keeps the latest instance events of each service in memory. The events of a removed service stay
+ * until their memory is needed.
  *
- * <p>Limit: {@value #SERVICE_MAX} events for each service, and some bytes in all; beyond those, the
- * services that have been quiet for longest lose their events. Thread: one at a time.
+ * <p>The log keeps at most {@value #SERVICE_MAX} events per service. If it exceeds its memory
+ * limit, it drops events of the services that have been inactive the longest. Not thread-safe.
  */
 final class EventLog {
     static final int SERVICE_MAX = 500;
 
-    /** Memory of an event, or of a list, without its texts. */
+    /** The estimated memory of an event or of a service's event list, without its strings. */
     private static final long OBJECTS_BYTES = 400;
 
     private final long bytesMax;
 
-    /** In the order of their latest events. */
+    /** The events of each service. The service with the most recent event comes last. */
     private final SequencedMap<ServiceName, Deque<InstanceEvent>> services = new LinkedHashMap<>();
 
     private long bytes;
@@ -70,7 +70,10 @@ final class EventLog {
         return events == null ? List.of() : List.copyOf(events);
     }
 
-    /** Returns the removals that are the last event of their instance; latest services first. */
+    /**
+     * Returns the removals of matching instances that have not registered again. The most recently
+     * changed services come first.
+     */
     List<Removal> removals(AddressFilter filter, int limit) {
         List<Removal> found = new ArrayList<>();
         for (var service : services.reversed().entrySet()) {

@@ -28,15 +28,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns the difference between two views of a service into events with their reasons, and into log
- * lines. The cost depends on the difference, not on the size of the service.
+ * Compares two views of a service, and records each difference as an event with a reason and as a
+ * log line. The cost depends on the number of differences, not on the size of the service.
  *
- * <p>Thread: the writer of the state machine.
+ * <p>Only the state machine's writer may call this class.
  */
 final class EventRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(NamingStateMachine.class);
 
-    /** Events may take this part of the heap. */
+    /** Events may use at most the maximum heap size divided by this number. */
     private static final int HEAP_DIVISOR = 64;
 
     private final NodeRuntime runtime;
@@ -44,10 +44,14 @@ final class EventRecorder {
     private final PendingRequests requests;
     private final LastChecks checks;
 
-    /** Its times are those of the monotonic clock. */
+    /** The recorded events. Their times are on the monotonic clock. */
     private final EventLog log = new EventLog(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
 
-    /** {@code lastHeard}: when the addresses that the change has removed were last heard. */
+    /**
+     * A change of one service.
+     *
+     * @param lastHeard the heartbeat times of the addresses that the change has removed
+     */
     record Change(
             ChangeSource source,
             ServiceView before,
@@ -137,7 +141,10 @@ final class EventRecorder {
                         });
     }
 
-    /** An instance that gets no calls from its start has a second event, which says so. */
+    /**
+     * Records a registration. If the new instance is unhealthy or disabled, also records an event
+     * for that.
+     */
     private void recordRegistration(Change change, Instance instance) {
         EventReason reason = record(change, Kind.REGISTERED, instance);
         if (!instance.healthy()) {
@@ -184,11 +191,15 @@ final class EventRecorder {
                             ? Plain.NODE_IN_REACH
                             : new EventReason.NodeOutOfReach(gone);
             case ChangeSource.Past _ ->
-                    throw new IllegalArgumentException("the past has no events");
+                    throw new IllegalArgumentException("replayed changes must not create events");
         };
     }
 
-    /** Writes carry no reason, and the node that knows it may be dead when someone asks. */
+    /**
+     * Guesses whether another node made this change because heartbeats were missing. A guess is
+     * needed because replicated writes carry no reason, and the other node may be down when an
+     * operator asks.
+     */
     private boolean looksSilent(Change change, Kind kind, Instance instance) {
         return (kind == Kind.UNHEALTHY || kind == Kind.REMOVED)
                 && !instance.healthy()
@@ -215,14 +226,14 @@ final class EventRecorder {
                 heartbeats.isSilentSinceContact());
     }
 
-    /** Also finds those of an instance that the change has removed. */
+    /** Finds the heartbeat times of an instance, even if the change has removed the instance. */
     private Optional<NamingState.Heartbeats> findHeartbeats(Change change, Instance instance) {
         ClientId client = client(instance.address());
         return Optional.ofNullable(change.lastHeard().get(client))
                 .or(() -> state.findHeartbeats(change.now().name(), client));
     }
 
-    /** Returns the reason of a command that no request to this node has caused. */
+    /** Returns the reason for a command that did not come from a request to this node. */
     private EventReason reason(PersistentCommand command, ServiceView service) {
         if (!(command instanceof PersistentCommand.MarkHealth mark)
                 || !isChecked(service, mark.target())) {
@@ -248,7 +259,10 @@ final class EventRecorder {
         return ClientId.address(address.ip(), address.port(), true);
     }
 
-    /** Returns nothing for a request, which the service that has received it logs. */
+    /**
+     * Returns the reason to write to the log file. Returns empty for a client request, because the
+     * service that received the request logs it.
+     */
     private static Optional<String> logReason(ChangeSource source) {
         return switch (source) {
             case ChangeSource.Applied(EphemeralCommand.Sweep _) -> Optional.of("silent");

@@ -4,10 +4,10 @@ import dev.pharos.core.config.Configuration;
 import dev.pharos.core.memory.ImmutableTreeMap;
 
 /**
- * Formal versions of a namespace at one moment.
+ * An immutable view of the formal versions of all configurations in a namespace.
  *
  * @param byId the versions by id
- * @param idsRevision the same as long as no configuration was added or removed
+ * @param idsRevision a number that changes only when a configuration is added or removed
  */
 public record FormalVersions(ImmutableTreeMap<Long, Configuration> byId, long idsRevision) {
     static final FormalVersions NONE = new FormalVersions(ImmutableTreeMap.empty(), 0);

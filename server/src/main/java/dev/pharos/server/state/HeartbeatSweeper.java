@@ -21,7 +21,12 @@ final class HeartbeatSweeper {
     private final SuspensionDetector suspensions;
     private boolean isGraceProlonged;
 
-    /** {@code apply} applies a command at once; it is called only from tasks of the queue. */
+    /**
+     * Creates a sweeper.
+     *
+     * @param apply a function that applies a command immediately. It is called only from tasks of
+     *     the queue.
+     */
     HeartbeatSweeper(
             NodeRuntime runtime,
             StateSettings settings,
@@ -37,8 +42,8 @@ final class HeartbeatSweeper {
     }
 
     /**
-     * Starts to look for clients without heartbeats. Their timeouts begin now, because no heartbeat
-     * could arrive before.
+     * Starts the periodic search for clients whose heartbeats have stopped. All timeouts start now,
+     * because the node could not receive heartbeats earlier.
      */
     void start() {
         long now = runtime.steadyMillis();
@@ -54,18 +59,19 @@ final class HeartbeatSweeper {
     }
 
     /**
-     * Removes clients without heartbeats. After this node was frozen, their timeouts start anew
-     * instead, because it could not receive heartbeats.
+     * Removes clients whose heartbeats have stopped. If this process has just been paused, restarts
+     * all timeouts instead, because the node could not receive heartbeats.
      */
     private void sweep() {
         long now = runtime.steadyMillis();
         OptionalLong stoodStill = suspensions.tick(now);
         if (stoodStill.isPresent()) {
             LOG.warn(
-                    "this node stood still for {} ms, so all heartbeat timeouts start anew",
+                    "this node was paused for {} ms and could not receive heartbeats, so it"
+                            + " restarts all heartbeat timeouts",
                     stoodStill.getAsLong());
         }
-        if (suspensions.isResuming(now)) { // heartbeats have no effect yet
+        if (suspensions.isResuming(now)) { // heartbeats are still being ignored
             var _ = queue.postVoid(() -> restartTimeouts(now));
         } else {
             sweep(new EphemeralCommand.Sweep(now));
@@ -92,13 +98,15 @@ final class HeartbeatSweeper {
         boolean wasProlonged = isGraceProlonged;
         isGraceProlonged = state.ephemeral().isRestartGraceProlonged(nowMillis);
         if (isGraceProlonged && !wasProlonged) {
-            LOG.info("the restart grace goes on while clients return; dead ones may stay listed");
+            LOG.info(
+                    "the grace period after the restart is extended because clients are still"
+                            + " reconnecting; dead instances may stay listed until it ends");
         }
     }
 
     /**
-     * Returns whether this process has just stood still. A heartbeat that it reads now may be of a
-     * client that has ended since.
+     * Returns whether this process has just resumed after a pause. A heartbeat that it reads now
+     * may be old, and its client may already have stopped.
      */
     boolean isResuming() {
         return suspensions.isResuming(runtime.steadyMillis());

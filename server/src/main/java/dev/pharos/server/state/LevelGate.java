@@ -14,29 +14,36 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Keeps a command out of the log until every member can read it. A level that the log has used
- * stays open, so a member that is away later stops no writes. Thread: any; never blocks.
+ * Refuses a command until every member of the cluster supports the command's feature level. Once
+ * the log contains a command of some level, that level is always allowed, even while a member is
+ * unreachable. Thread-safe and non-blocking.
  *
- * @param state knows the level that the log has used
+ * @param state the state machines, which know the highest level in the log
  */
 public record LevelGate(MemberLevels members, StateMachines state) {
-    /** Returns why commands of a level are refused now, naming each member that it waits for. */
+    /**
+     * Returns the reason why commands of a level are refused now, or empty if they are allowed. The
+     * reason names each member that is not known to support the level.
+     */
     public Optional<Fault> refusal(FeatureLevel level) {
         List<String> reasons = missing(level).stream().map(LevelGate::reason).toList();
         return reasons.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         new Fault.Unavailable(
-                                "no " + level.features() + " yet: " + String.join(", ", reasons),
+                                "the cluster cannot use "
+                                        + level.features()
+                                        + " yet: "
+                                        + String.join(", ", reasons),
                                 "upgrade and start all nodes of the cluster"));
     }
 
-    /** Returns whether a level waits for a member that has reported a lower one. */
+    /** Returns whether any member has reported a level that is too low for this level. */
     public boolean awaitsUpgrade(FeatureLevel level) {
         return missing(level).stream().anyMatch(one -> one.level().isPresent());
     }
 
-    /** Returns a log that refuses the commands which this gate keeps out. */
+    /** Wraps a log so that it refuses the commands that not all members support. */
     public CommandLog guard(CommandLog log) {
         return new CommandLog() {
             @Override
@@ -45,7 +52,8 @@ public record LevelGate(MemberLevels members, StateMachines state) {
                 if (level.number() <= state.level().get()) {
                     return log.append(command);
                 }
-                // A node that has just joined knows the members only after a barrier.
+                // Check again after a barrier, because a node that has just joined may not know all
+                // members yet.
                 return check(level)
                         .thenCompose(_ -> log.barrier())
                         .thenCompose(_ -> check(level))
@@ -84,6 +92,6 @@ public record LevelGate(MemberLevels members, StateMachines state) {
                 + member.name()
                 + (member.level().isPresent()
                         ? " runs an earlier release"
-                        : " has not said yet which release it runs");
+                        : " has not yet reported which release it runs");
     }
 }

@@ -31,10 +31,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The ephemeral instances of this node as one replica among equal nodes. It applies the writes of
- * other nodes, and hands this node's own writes to the replication and to the snapshots.
+ * This node's replica of the ephemeral instances. It applies the writes of other nodes, and passes
+ * this node's own writes to the replication and to the snapshots.
  *
- * <p>Thread: any. All work runs in the queue of {@link NamingStateMachine}.
+ * <p>Thread-safe. All work runs in the queue of {@link NamingStateMachine}.
  */
 public final class NamingReplica implements EphemeralState, EphemeralReplica {
     private final NodeRuntime runtime;
@@ -44,7 +44,10 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
     private final ServicePublisher publisher;
     private volatile long lastReturnMillis;
 
-    /** Offset of the time that the nodes share for lists from the monotonic clock of this node. */
+    /**
+     * The difference between the cluster's shared clock for instance lists and this node's
+     * monotonic clock.
+     */
     private final AtomicLong refOffsetMillis;
 
     private volatile Consumer<List<Delta>> changeListener = _ -> {};
@@ -71,13 +74,15 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
         this.refOffsetMillis = new AtomicLong(runtime.millis() - runtime.steadyMillis());
     }
 
-    /** Applies a command of a client that this node owns. Thread: the queue's. */
+    /**
+     * Applies a command of a client that this node owns. Call this only from a task of the queue.
+     */
     NamingOutcome apply(EphemeralCommand command) {
         return publisher.observed(
                 new ChangeSource.Applied(command), () -> replicated.apply(command));
     }
 
-    /** Publishes the views and the writes of a batch. Thread: the queue's. */
+    /** Publishes the views and the writes of a batch. Call this only from the queue's writer. */
     void publishBatch() {
         lastReturnMillis = state.ephemeral().lastReturnMillis();
         boolean hasChanges = publisher.endBatch();
@@ -92,9 +97,9 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
     }
 
     /**
-     * Makes this state a replica of a cluster. Order: before anything is restored or submitted.
+     * Makes this state a replica in a cluster. Call this before anything is restored or submitted.
      *
-     * @param incarnation the current run of this node, as far as it is known
+     * @param incarnation the current incarnation of this node, which may be renumbered later
      */
     public void joinCluster(NodeIncarnation incarnation) {
         var _ =
@@ -206,7 +211,10 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
                 () -> replicated.merge(merge, NamingStateMachine.PART_MAX, runtime.steadyMillis()));
     }
 
-    /** Repeats some work until it says that it is done; commands of clients come in between. */
+    /**
+     * Runs {@code part} repeatedly until it returns true. Client commands can run between the
+     * parts.
+     */
     private CompletionStage<Void> inParts(ChangeSource source, Supplier<Boolean> part) {
         return queue.post(() -> publisher.observed(source, part))
                 .thenCompose(

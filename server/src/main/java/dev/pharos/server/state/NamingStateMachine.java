@@ -33,17 +33,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Single writer of services and instances. It applies a batch of commands, creates one new view of
- * each changed service, publishes the views to readers and to the push dispatcher, and then
+ * The single writer of services and instances. It applies a batch of commands, creates a new view
+ * of each changed service, publishes the views to readers and to the push dispatcher, and then
  * completes the commands.
  *
- * <p>Thread: commands from any thread, applied one after another; views can be read from any
- * thread, without a lock.
+ * <p>Any thread can submit commands, and they are applied one at a time. Any thread can read the
+ * views without a lock.
  */
 public final class NamingStateMachine implements InstanceRecords {
     private static final Logger LOG = LoggerFactory.getLogger(NamingStateMachine.class);
 
-    /** Registrations that a client or node changes at a time: some milliseconds of work. */
+    /**
+     * The maximum number of registrations that one task changes. This keeps a task to a few
+     * milliseconds.
+     */
     static final int PART_MAX = 250;
 
     private final NodeRuntime runtime;
@@ -101,15 +104,15 @@ public final class NamingStateMachine implements InstanceRecords {
         return sweeper.isResuming();
     }
 
-    /** Turns notifications and log lines about changes on or off; initially on. */
+    /** Turns notifications and log lines about changes on or off. They are on by default. */
     void announceChanges(boolean isOn) {
         publisher.setAnnouncing(isOn);
         if (isOn) {
-            LOG.info("{} services", views.all().size());
+            LOG.info("loaded {} services", views.all().size());
         }
     }
 
-    /** Sets the status that tells whether the durable state here is complete. */
+    /** Sets the status that reports whether the local durable state is up to date. */
     void setCatchUpStatus(CatchUpStatus status) {
         catchUp = status;
     }
@@ -130,9 +133,9 @@ public final class NamingStateMachine implements InstanceRecords {
 
     /**
      * Removes the instances of a disconnected client in steps, so that a client with thousands of
-     * services does not delay others.
+     * services does not delay other clients.
      *
-     * @param after the last service that the client was already removed from
+     * @param after the last service that the previous step handled
      */
     private CompletionStage<NamingOutcome> disconnect(
             EphemeralCommand.Disconnect gone, Optional<ServiceName> after) {
@@ -152,12 +155,15 @@ public final class NamingStateMachine implements InstanceRecords {
                                         : queue.onLoop(() -> disconnect(gone, last)));
     }
 
-    /** Returns the requests under way, which tell who has caused an event. */
+    /** Returns the requests in progress. They are used to find the caller who caused an event. */
     public PendingRequests requests() {
         return requests;
     }
 
-    /** Sets the health checks of this node, which tell why a persistent instance is unhealthy. */
+    /**
+     * Sets the source of this node's health check results. Events use them to explain why a
+     * persistent instance is unhealthy.
+     */
     public void setLastChecks(LastChecks checks) {
         lastChecks = checks;
     }
@@ -196,17 +202,15 @@ public final class NamingStateMachine implements InstanceRecords {
                 });
     }
 
-    /**
-     * Commands that are read from the log at a start, or fetched afterwards, did not happen now.
-     */
+    /** Returns whether a command is being replayed at startup or while this node catches up. */
     private boolean isPast(PersistentCommand command) {
         return !publisher.isAnnouncing()
                 || (catchUp.staleReason().isPresent() && requests.find(command).isEmpty());
     }
 
     /**
-     * Returns when a persistent instance was found dead, if this node has seen it. Unit:
-     * milliseconds.
+     * Returns the time when a health check marked a persistent instance as unhealthy, in
+     * milliseconds since 1970. Returns empty if this node did not see that change.
      */
     public Optional<Long> unhealthySince(ServiceName service, Instance.Address address) {
         return unhealthySince.find(service, address);
@@ -217,34 +221,35 @@ public final class NamingStateMachine implements InstanceRecords {
         return queue.post(() -> state.overrides(service));
     }
 
-    /** Applies all commands that {@code commits} passes in as one batch. */
+    /** Runs {@code commits}, and applies all commands that it submits as one batch. */
     void batch(Runnable commits) {
         queue.batch(commits);
     }
 
     /**
-     * Returns the current instance list for a client; an empty one if the service is not known
-     * here.
+     * Returns the current instance list for a client. The list is empty if this node does not know
+     * the service.
      */
     public ServiceList list(ServiceName name) {
         return views.list(name);
     }
 
-    /** Returns the current view on this node; empty if the service is not known here. */
+    /** Returns the current view of a service, or empty if this node does not know the service. */
     public Optional<EncodedValue<ServiceView>> find(ServiceName name) {
         return views.find(name);
     }
 
     /**
-     * Returns the current view; empty if the service does not exist.
+     * Returns the current view of a service, or empty if the service does not exist. Throws a
+     * {@code FaultException} if this node is too far behind to trust the result. See {@link
+     * CatchUpStatus#findConclusively}.
      *
-     * <p>Fails: as {@link CatchUpStatus#findConclusively}, if the service is not found or may be
-     * incomplete here. A service with ephemeral instances is returned even before this node has
-     * caught up, because those are complete from the start; its persistent instances may be missing
-     * then.
+     * <p>A service with ephemeral instances is returned even before this node has caught up,
+     * because ephemeral instances do not depend on the log. Its persistent instances may then be
+     * missing.
      */
     public Optional<EncodedValue<ServiceView>> findConclusively(ServiceName name) {
-        // Read before the search, because the node may catch up in between.
+        // Read the status before the search, because the node may catch up during the search.
         Optional<Fault> staleReason = catchUp.staleReason();
         Optional<EncodedValue<ServiceView>> found = find(name);
         return staleReason.isPresent()
@@ -257,14 +262,18 @@ public final class NamingStateMachine implements InstanceRecords {
         return view.instances().stream().anyMatch(Instance::ephemeral);
     }
 
-    /** Fails: as {@link CatchUpStatus#requireCaughtUp}, thrown until this node has caught up. */
+    /**
+     * Throws a {@code FaultException} if this node has not caught up yet. See {@link
+     * CatchUpStatus#requireCaughtUp}.
+     */
     public void requireCaughtUp() {
         catchUp.requireCaughtUp();
     }
 
     /**
-     * Tells the watcher for each service whether it has instances. The stage completes when all
-     * present services have been reported. There is only one watcher, and it must not block.
+     * Sets a watcher that is told whether each service has instances, now and whenever that
+     * changes. The stage completes when all existing services have been reported. Only one watcher
+     * can be set, and it must not block.
      */
     public CompletionStage<?> watchServices(BiConsumer<ServiceName, Boolean> watcher) {
         return queue.deliver(
@@ -287,8 +296,8 @@ public final class NamingStateMachine implements InstanceRecords {
     }
 
     /**
-     * Returns the commands that remove overrides of long unused addresses; they must be appended to
-     * the log.
+     * Returns commands that remove the overrides of addresses that have been unused for too long.
+     * The caller must append these commands to the log.
      */
     public CompletionStage<List<PersistentCommand.RemoveOverrides>> unusedOverrides(
             InstanceOverride.Retention retention) {
@@ -300,17 +309,17 @@ public final class NamingStateMachine implements InstanceRecords {
         return queue.post(state.ephemeral()::heartbeatClients);
     }
 
-    /** Returns what each client has registered as ephemeral instances. */
+    /** Returns the ephemeral instances that each client has registered. */
     public CompletionStage<List<PublishedService>> published() {
         return queue.post(state.ephemeral()::published);
     }
 
-    /** Returns the durable state, after the commands passed in so far. */
+    /** Returns the durable state after all commands submitted so far. */
     CompletionStage<NamingState.Snapshot> snapshot() {
         return queue.deliver(state::snapshot);
     }
 
-    /** Replaces the durable state by the snapshot. */
+    /** Replaces the durable state with the snapshot. */
     CompletionStage<NamingOutcome> restore(NamingState.Snapshot snapshot) {
         return queue.deliver(
                 () -> {
@@ -320,14 +329,14 @@ public final class NamingStateMachine implements InstanceRecords {
                 });
     }
 
-    /** Returns the naming settings in force on this node. */
+    /** Returns the naming settings that are in effect on this node. */
     public NamingSettings settings() {
         return namingSettings;
     }
 
     /**
-     * Changes a naming setting of this node only, until it restarts or the setting is changed for
-     * all nodes.
+     * Changes a naming setting on this node only. The change lasts until the node restarts, or
+     * until the setting is changed for all nodes.
      */
     public CompletionStage<Void> setLocally(NamingSetting setting, String value) {
         return queue.postVoid(() -> state.setLocally(setting, value));

@@ -16,34 +16,47 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Requests that this node has received and not answered yet. Commands do not carry their callers,
- * but a node applies a change before it answers the request, wherever the change was ordered. So
- * the caller of a change is found here.
+ * Tracks the requests that this node has received but not answered yet, so that events can name the
+ * caller of a change.
  *
- * <p>Thread: any.
+ * <p>Commands do not carry their callers. But a node always applies a change before it answers the
+ * request, so the request is still pending at that moment. Thread-safe.
  */
 public final class PendingRequests {
-    /** By durable command, or by {@link ClientChange}. */
+    /** The pending requests. Each key is a durable command or a {@link ClientChange}. */
     private final Map<Object, Request> requests = new ConcurrentHashMap<>();
 
-    /** Events keep their reason, which is the same for all instances of a connection. */
+    /**
+     * Deduplicates reasons to save memory. Each event keeps its reason, and all instances of a
+     * connection have the same reason.
+     */
     private final SharedValues<EventReason> reasons = new SharedValues<>();
 
     private record ClientChange(ServiceName service, ClientId client, boolean registers) {}
 
-    /** {@code instances}: the ephemeral ones that it registers. */
+    /**
+     * A pending request.
+     *
+     * @param instances the ephemeral instances that the request registers
+     */
     private record Request(EventReason reason, List<Instance> instances) {}
 
     PendingRequests() {}
 
-    /** Notes the caller of a command until the stage of {@code appending} is complete. */
+    /**
+     * Calls {@code appending}, and remembers the caller of the command until the returned stage
+     * completes.
+     */
     public CompletionStage<Void> during(
             Caller caller, PersistentCommand command, Supplier<CompletionStage<Void>> appending) {
         return during(
                 command, new Request(new EventReason.Requested(caller, ""), List.of()), appending);
     }
 
-    /** As above, for a registration or deregistration of ephemeral instances. */
+    /**
+     * Calls {@code appending}, and remembers the caller of a registration or deregistration until
+     * the returned stage completes.
+     */
     public CompletionStage<Void> during(
             Caller caller, EphemeralCommand command, Supplier<CompletionStage<Void>> appending) {
         Optional<ClientChange> change = changeOf(command);
@@ -64,7 +77,7 @@ public final class PendingRequests {
 
     private CompletionStage<Void> during(
             Object key, Request request, Supplier<CompletionStage<Void>> appending) {
-        // Of two equal requests, the first makes the change.
+        // If two equal requests are pending, the change is attributed to the first request.
         if (requests.putIfAbsent(key, request) != null) {
             return appending.get();
         }
@@ -99,13 +112,17 @@ public final class PendingRequests {
         return changeOf(command).map(requests::get).map(Request::reason);
     }
 
-    /** Finds a request that was forwarded to another node, by a change that this has sent back. */
+    /**
+     * Finds the pending request that caused a change, if this node forwarded that request to
+     * another node.
+     */
     Optional<EventReason> findForwarded(ServiceName service, Instance instance, boolean isRemoved) {
         if (requests.isEmpty()) {
             return Optional.empty();
         }
         ClientId client = ClientId.address(instance.ip(), instance.port(), true);
-        // Another health is the other node's own verdict, which has crossed the request.
+        // If the health differs from the request, the other node has changed it independently at
+        // the same time.
         return Optional.ofNullable(requests.get(new ClientChange(service, client, !isRemoved)))
                 .filter(
                         request ->

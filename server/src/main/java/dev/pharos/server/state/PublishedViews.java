@@ -9,9 +9,9 @@ import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Published views of a state machine, by key and in order.
+ * The published views of a state machine. They can be looked up by key, or listed in key order.
  *
- * <p>Thread: only the state machine's writer sets; any thread reads, without a lock.
+ * <p>Only the state machine's writer changes them. Any thread can read them without a lock.
  */
 final class PublishedViews<K extends Comparable<K>, V> {
     private final Map<K, EncodedValue<V>> byKey = new ConcurrentHashMap<>();
@@ -31,7 +31,7 @@ final class PublishedViews<K extends Comparable<K>, V> {
         return ordered.subMap(first, end).values();
     }
 
-    /** Replaces a view; an empty one removes it. */
+    /** Sets the view for a key, or removes it if {@code view} is empty. */
     void set(K key, Optional<EncodedValue<V>> view) {
         if (view.isPresent()) {
             byKey.put(key, view.get());

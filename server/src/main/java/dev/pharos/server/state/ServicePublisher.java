@@ -17,7 +17,8 @@ import java.util.function.Supplier;
  * Collects the services that a batch of commands has changed, records the changes as events, and
  * publishes the new views to readers and subscribers.
  *
- * <p>Thread: the writer of {@link NamingStateMachine}, except where noted.
+ * <p>Only the writer of {@link NamingStateMachine} may call this class, unless a method says
+ * otherwise.
  */
 final class ServicePublisher {
     static final ChangeSource PAST = new ChangeSource.Past();
@@ -26,7 +27,10 @@ final class ServicePublisher {
 
     private BiConsumer<ServiceName, Boolean> serviceWatcher = (_, _) -> {};
 
-    /** New views of the services that the current batch has changed; empty for a removed one. */
+    /**
+     * The new views of the services that the current batch has changed. The value is empty for a
+     * removed service.
+     */
     private final SequencedMap<ServiceName, Optional<ServiceView>> changed = new LinkedHashMap<>();
 
     private final NamingState state;
@@ -45,7 +49,7 @@ final class ServicePublisher {
         this.dispatcher = dispatcher;
     }
 
-    /** Turns events and notifications on or off. Thread: any. */
+    /** Turns events and notifications on or off. Thread-safe. */
     void setAnnouncing(boolean isOn) {
         announcing = isOn;
     }
@@ -54,9 +58,7 @@ final class ServicePublisher {
         return announcing;
     }
 
-    /**
-     * Tells the watcher for each service whether it has instances, now and whenever that changes.
-     */
+    /** Tells the watcher whether each service has instances, now and whenever that changes. */
     void watch(BiConsumer<ServiceName, Boolean> watcher) {
         serviceWatcher = watcher;
         for (EncodedValue<ServiceView> view : views.all()) {
@@ -65,8 +67,8 @@ final class ServicePublisher {
     }
 
     /**
-     * Runs {@code work}, and records its changes as events. That is not left to the end of the
-     * batch, whose tasks have different reasons.
+     * Runs {@code work}, and immediately records its changes as events. This cannot wait until the
+     * end of the batch, because each task in a batch has its own source.
      */
     <T> T observed(ChangeSource source, Supplier<T> work) {
         collectChanges(PAST);
@@ -104,7 +106,8 @@ final class ServicePublisher {
 
     /** Publishes the views that the batch has changed. */
     void publish() {
-        // Entry by entry: clear() would take as long as the largest batch ever was.
+        // Remove the entries one by one, because the cost of clear() depends on the largest size
+        // that the map ever had.
         while (!changed.isEmpty()) {
             var change = changed.pollFirstEntry();
             ServiceName name = change.getKey();
@@ -112,7 +115,8 @@ final class ServicePublisher {
             Optional<ServiceView> before = views.find(name).map(EncodedValue::value);
             if (before.isPresent()
                     && change.getValue().filter(before.get()::isKnownSame).isPresent()) {
-                // As when a client returns on a new connection: subscribers need no push.
+                // Nothing visible has changed, for example after a client has reconnected. So no
+                // push is needed.
                 continue;
             }
             views.set(name, view);

@@ -15,9 +15,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
 
 /**
- * Published views of services, and the timestamps of the instance lists that clients get.
+ * The published views of services, and the timestamps of the instance lists that clients get.
  *
- * <p>Thread: only the state machine's writer sets; any thread reads.
+ * <p>Only the state machine's writer changes the views. Any thread can read them.
  */
 final class ServiceViews {
     private final LongSupplier refMillis;
@@ -31,9 +31,9 @@ final class ServiceViews {
     /** Generator of strictly increasing timestamps for changed lists. */
     private static final class Stamps {
         /**
-         * Limit up to which an unchanged list gets a new timestamp that is ahead of the clock.
-         * Without it, a client that reads often would ignore the lists of the next node, which
-         * starts from its clock. Unit: milliseconds.
+         * How far the timestamp of an unchanged list may run ahead of the clock, in milliseconds.
+         * Without this limit, frequent reads would push the timestamp far ahead. After a failover,
+         * the client would then ignore the lists of its new node as too old.
          */
         private static final long AHEAD_MAX = 100;
 
@@ -66,7 +66,7 @@ final class ServiceViews {
         }
 
         /**
-         * Returns view and timestamp together, so that the newer of two lists has the higher
+         * Returns the view and its timestamp atomically, so that a newer list always has a higher
          * timestamp.
          */
         synchronized ServiceList list(long nowMillis) {
@@ -80,7 +80,11 @@ final class ServiceViews {
         }
     }
 
-    /** {@code refMillis}: the time that all nodes share for lists. */
+    /**
+     * Creates an empty set of views.
+     *
+     * @param refMillis the clock that all nodes share for instance lists
+     */
     ServiceViews(LongSupplier refMillis) {
         this.refMillis = refMillis;
     }
@@ -89,7 +93,7 @@ final class ServiceViews {
         return Optional.ofNullable(byName.get(name)).map(current -> current.view);
     }
 
-    /** Returns the list for a client; an empty one if the service does not exist. */
+    /** Returns the instance list for a client. The list is empty if the service does not exist. */
     ServiceList list(ServiceName name) {
         CurrentView current = byName.get(name);
         return current == null ? missing(name) : current.list(refMillis.getAsLong());
@@ -97,7 +101,7 @@ final class ServiceViews {
 
     private ServiceList missing(ServiceName name) {
         synchronized (missing) {
-            CurrentView current = byName.get(name); // it may have been created in between
+            CurrentView current = byName.get(name); // the service may have just been created
             return current == null
                     ? new ServiceList(
                             new EncodedValue<>(ServiceView.empty(name)),
@@ -140,7 +144,7 @@ final class ServiceViews {
         };
     }
 
-    /** Replaces a view; an empty one removes it. */
+    /** Sets the view of a service, or removes it if {@code view} is empty. */
     void set(ServiceName name, Optional<EncodedValue<ServiceView>> view) {
         CurrentView current = byName.get(name);
         if (current != null && view.isPresent()) {

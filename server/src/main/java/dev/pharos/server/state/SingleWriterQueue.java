@@ -15,16 +15,17 @@ import org.jctools.queues.MpscArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounded queue of tasks for a state with a single writer. The thread that adds a task to an idle
- * queue runs it, and with it, batch by batch, all tasks that other threads add meanwhile. So there
- * is one writer at a time, without a switch between threads, which would cost more than most tasks.
- * After each batch the state is published, and then the tasks are completed.
+ * A bounded task queue that gives a state a single writer at a time. Thread-safe.
  *
- * <p>Limit: {@code capacity} for tasks that may be refused, and {@link CommitHandler#APPLYING_MAX}
- * more for committed commands, which may not.
+ * <p>A thread that adds a task to an idle queue becomes the writer. It runs its own task, and then
+ * any tasks that other threads have added, in batches. This avoids a thread switch, which would
+ * cost more than most tasks. After each batch, the writer publishes the state and then completes
+ * the tasks. After {@value #SHARE_MAX} tasks, it hands the remaining work to the state machine's
+ * loop.
  *
- * <p>Thread: any. After {@value #SHARE_MAX} tasks the writer's own loop takes over. Failures of a
- * task are thrown there too, and end all further work.
+ * <p>The queue holds up to {@code capacity} tasks that may be refused. It reserves {@link
+ * CommitHandler#APPLYING_MAX} more slots for committed commands, which must never be refused. If a
+ * task throws an exception, the exception is rethrown on the loop, and no further tasks run.
  */
 final class SingleWriterQueue {
     private static final int SHARE_MAX = 1024;
@@ -64,28 +65,32 @@ final class SingleWriterQueue {
     }
 
     /**
-     * Adds a task. Fails: {@code FaultException} with {@code Busy} if the queue is full (nothing
-     * was started).
+     * Adds a task. If the queue is full, the task is not started, and the stage fails with a {@code
+     * Busy} fault.
      */
     <T> CompletionStage<T> post(Supplier<T> work) {
         Task<T> task = new Task<>(work);
         if (!queue.offerIfBelowThreshold(task, capacity)) {
             return CompletableFuture.failedStage(
-                    new FaultException(new Fault.Busy(name, capacity)));
+                    new FaultException(new Fault.Busy("the " + name + " queue", capacity)));
         }
         return runIfIdle(task);
     }
 
-    /** Adds a task for a committed command. It is never refused, because every node applies it. */
+    /**
+     * Adds a task for a committed command. Such a task is never refused, because every node must
+     * apply the command.
+     */
     <T> CompletionStage<T> deliver(Supplier<T> work) {
         Task<T> task = new Task<>(work);
-        Invariant.check(queue.offer(task), "space for committed commands in " + name);
+        Invariant.check(
+                queue.offer(task), "committed commands must always fit into the queue " + name);
         return runIfIdle(task);
     }
 
     /**
-     * Runs all tasks that {@code posting} adds as one batch, after it returns; so it must not wait
-     * for their results.
+     * Runs {@code posting}, and then runs all tasks that it has added as one batch. So {@code
+     * posting} must not wait for the results of these tasks.
      */
     void batch(Runnable posting) {
         boolean idle = busy.compareAndSet(false, true);
@@ -116,7 +121,9 @@ final class SingleWriterQueue {
                 publish.run();
                 batch.forEach(Task::complete);
             } catch (RuntimeException
-                    | Error failure) { // a defect of the state machine, not of the calling thread
+                    // Rethrow on the loop, because this is a bug in the state machine and not in
+                    // the caller.
+                    | Error failure) {
                 loop.execute(
                         () -> {
                             throw failure;
@@ -141,8 +148,8 @@ final class SingleWriterQueue {
     }
 
     /**
-     * Continues on the state machine's own thread, because the calling thread serves other clients
-     * too.
+     * Runs {@code next} on the state machine's own thread, to free the calling thread for other
+     * clients.
      */
     <T> CompletionStage<T> onLoop(Supplier<CompletionStage<T>> next) {
         return CompletableFuture.supplyAsync(next, loop).thenCompose(stage -> stage);

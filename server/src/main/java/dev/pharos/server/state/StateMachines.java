@@ -23,8 +23,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
- * The state machines of a node. Passes committed commands to the one that they belong to, and takes
- * and restores snapshots of all.
+ * All state machines of a node. This class routes each committed command to its state machine, and
+ * takes and restores snapshots of the whole state.
  *
  * @param level the highest feature level of all commands so far
  */
@@ -41,7 +41,7 @@ public record StateMachines(
         this(naming, configs, subjects, new AtomicInteger(FeatureLevel.FIRST.number()));
     }
 
-    /** Returns the same state machines with another one for configurations. */
+    /** Returns a copy that uses another state machine for configurations. */
     public StateMachines with(ConfigStateMachine other) {
         return new StateMachines(naming, other, subjects, level);
     }
@@ -57,19 +57,19 @@ public record StateMachines(
                 return one;
             }
         }
-        throw new IllegalArgumentException("no subject has the " + command);
+        throw new IllegalArgumentException("no subject handles commands of " + command);
     }
 
     /**
      * Turns notifications and log lines about changes on or off. They are off while the log is
-     * replayed after a restart, because they were sent before it.
+     * replayed after a restart, because those changes were already announced before the restart.
      */
     public void announceChanges(boolean isOn) {
         configs.announceChanges(isOn);
         naming.announceChanges(isOn);
     }
 
-    /** Sets the status that tells whether the durable state here is complete. */
+    /** Sets the status that reports whether the local durable state is up to date. */
     public void setCatchUpStatus(CatchUpStatus status) {
         configs.setCatchUpStatus(status);
         naming.setCatchUpStatus(status);
@@ -77,15 +77,15 @@ public record StateMachines(
     }
 
     /**
-     * Refuses reads of configurations and services that may be outdated while the condition holds.
-     * Order: after the status was set.
+     * While the condition is true, refuses reads of configurations and services if the local state
+     * may be outdated. Call this after {@link #setCatchUpStatus}.
      */
     public void refuseOutdatedReadsWhile(BooleanSupplier condition) {
         configs.setCatchUpStatus(configs.catchUpStatus().strictWhile(condition));
         naming.setCatchUpStatus(naming.catchUpStatus().strictWhile(condition));
     }
 
-    /** Returns why the durable state here may be outdated; empty if it is not. */
+    /** Returns a fault if the local durable state may be outdated. */
     public Optional<Fault> staleReason() {
         return configs.staleReason();
     }

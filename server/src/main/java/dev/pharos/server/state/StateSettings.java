@@ -3,15 +3,15 @@ package dev.pharos.server.state;
 import java.time.Duration;
 
 /**
- * Settings of the state machines.
+ * The settings of the state machines.
  *
- * @param queueCapacity capacity of the command queue of each state machine
- * @param sweepInterval interval between searches for clients without heartbeats
- * @param emptyServiceExpiry time after which a service without instances is removed, unless it was
- *     created explicitly
- * @param removesExpired whether instances without heartbeats are removed in the end
- * @param grace how long instances from before a restart are shown without a confirmation by their
- *     clients
+ * @param queueCapacity the capacity of each state machine's command queue
+ * @param sweepInterval the interval between searches for clients whose heartbeats have stopped
+ * @param emptyServiceExpiry the time after which a service without instances is removed, unless it
+ *     was created explicitly
+ * @param removesExpired whether instances are eventually removed when their heartbeats stop
+ * @param grace how long instances from before a restart stay visible if their clients do not
+ *     confirm them
  */
 public record StateSettings(
         int queueCapacity,

@@ -11,9 +11,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 
 /**
- * The single writer of a subject: applies committed commands, and publishes an immutable view.
+ * The single writer of a {@link Subject}. It applies committed commands, and publishes an immutable
+ * view.
  *
- * <p>Thread: commands come in the log's order; the view is read from any thread, without a lock.
+ * <p>Commands arrive in log order. Any thread can read the view without a lock.
  */
 public final class SubjectMachine<C extends Command<?>, V> {
     private final Subject<C, V> subject;
@@ -33,7 +34,7 @@ public final class SubjectMachine<C extends Command<?>, V> {
                         name, settings.queueCapacity(), runtime.loop(name), this::publish);
     }
 
-    @SuppressWarnings("ReferenceEquality") // a comparison of the contents would read all of them
+    @SuppressWarnings("ReferenceEquality") // equals() would read both views completely
     private void publish() {
         V before = view;
         V after = state.view();
@@ -43,7 +44,7 @@ public final class SubjectMachine<C extends Command<?>, V> {
         }
     }
 
-    /** Creates one for each subject. */
+    /** Creates a state machine for each subject. */
     public static List<SubjectMachine<?, ?>> of(
             NodeRuntime runtime, StateSettings settings, List<Subject<?, ?>> subjects) {
         return subjects.stream()
@@ -55,22 +56,32 @@ public final class SubjectMachine<C extends Command<?>, V> {
         return view;
     }
 
-    /** Sets who gets the former and the new view after each change. It must not block. */
+    /**
+     * Sets the listener that gets the old and the new view after each change. The listener must not
+     * block.
+     */
     public void setListener(BiConsumer<V, V> onChange) {
         listener = onChange;
     }
 
-    /** Fails: as {@link CatchUpStatus} says, thrown, while data may be missing here. */
+    /**
+     * Throws a {@code FaultException} if this node has not caught up yet. See {@link
+     * CatchUpStatus#requireCaughtUp}.
+     */
     public void requireCaughtUp() {
         catchUp.requireCaughtUp();
     }
 
-    /** Returns whether the view may be older than one that this node has had before. */
+    /**
+     * Returns whether the view may be older than the view that this node served before its restart.
+     */
     public boolean isStale() {
         return catchUp.staleReason().isPresent();
     }
 
-    /** Returns whether the cluster may have committed commands that are missing here. */
+    /**
+     * Returns whether the cluster may have committed commands that this node has not applied yet.
+     */
     public boolean isBehind() {
         return catchUp.incompleteReason().isPresent();
     }
@@ -87,7 +98,7 @@ public final class SubjectMachine<C extends Command<?>, V> {
         return queue.deliver(() -> state.apply(subject.commands().cast(command)));
     }
 
-    /** Makes one batch of all commands that are committed within. */
+    /** Runs {@code commits}, and applies all commands that it submits as one batch. */
     void batch(Runnable commits) {
         queue.batch(commits);
     }

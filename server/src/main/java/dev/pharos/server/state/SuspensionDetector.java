@@ -4,14 +4,19 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * Notices that the process has stood still ({@code SIGSTOP}, a frozen machine), by a periodic task
- * that runs late. Thread: {@link #tick} from one, {@link #isResuming} from any.
+ * Detects that the process has been paused, for example by {@code SIGSTOP} or a frozen machine. It
+ * does so by noticing that a periodic task runs late.
+ *
+ * <p>Call {@link #tick} from one thread only. Any thread may call {@link #isResuming}.
  */
 final class SuspensionDetector {
-    /** Longer than any delay that mere load causes. */
+    /**
+     * A task that is later than this indicates a pause. High load alone does not cause such a long
+     * delay.
+     */
     private static final long LATE_MAX_MILLIS = 4_000;
 
-    /** Time in which a node reads what has arrived in its sockets meanwhile. */
+    /** The time that a node needs to read the data that arrived in its sockets during a pause. */
     private static final long RESUMING_MILLIS = 3_000;
 
     private final long intervalMillis;
@@ -23,7 +28,8 @@ final class SuspensionDetector {
     }
 
     /**
-     * Records a run of the task. Returns for how long the process stood still before it, if it did.
+     * Records a run of the periodic task. Returns how long the process was paused before this run,
+     * or empty if it was not paused.
      */
     OptionalLong tick(long nowMillis) {
         OptionalLong stoodStill = OptionalLong.empty();
@@ -36,8 +42,8 @@ final class SuspensionDetector {
     }
 
     /**
-     * Returns whether a message that is read now may have waited through a suspension. Sockets may
-     * be read before the task runs.
+     * Returns whether a message that is read now may have arrived during a pause. This also works
+     * before the next {@link #tick}, because sockets may be read first.
      */
     boolean isResuming(long nowMillis) {
         return isOverdue(nowMillis) || nowMillis < resumedMillis;

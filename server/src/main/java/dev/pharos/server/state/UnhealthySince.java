@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Times at which health checks found persistent instances dead. The log does not have them, so a
- * node knows only those that it has seen happen. Thread: any.
+ * Remembers when health checks marked persistent instances as unhealthy. The log does not store
+ * these times, so a node knows only the changes that happened while it was running. Thread-safe.
  */
 final class UnhealthySince {
     private final Map<InstanceKey, Long> times = new ConcurrentHashMap<>();
@@ -21,7 +21,7 @@ final class UnhealthySince {
         }
     }
 
-    /** Follows a command that has been carried out. */
+    /** Updates the times after a command has been applied. */
     void record(PersistentCommand command, long nowMillis) {
         if (command instanceof PersistentCommand.MarkHealth mark) {
             times.compute(

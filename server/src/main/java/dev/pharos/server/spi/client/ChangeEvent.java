@@ -9,7 +9,9 @@ public sealed interface ChangeEvent {
     Acknowledgement acknowledgement();
 
     /**
-     * The instances of a service have changed. {@code clusters} is echoed as the client spelt it.
+     * The instances of a service have changed.
+     *
+     * @param clusters the cluster list of the subscription, exactly as the client sent it
      */
     record ServiceChanged(
             EncodedValue<ServiceView> view, String clusters, Acknowledgement acknowledgement)
@@ -19,8 +21,8 @@ public sealed interface ChangeEvent {
     record ConfigChanged(ConfigKey key, Acknowledgement acknowledgement) implements ChangeEvent {}
 
     /**
-     * Callback for the outcome of a push. At most one of the methods is called, once. Thread: any;
-     * never blocks.
+     * A callback for the outcome of a push. At most one of its methods is called, and only once.
+     * The methods may be called on any thread, and must not block.
      */
     interface Acknowledgement {
         Acknowledgement NONE =
@@ -35,7 +37,7 @@ public sealed interface ChangeEvent {
         /** The client has acknowledged the event. */
         void arrived();
 
-        /** The acknowledgement was negative or did not arrive in time. */
+        /** Called if the client rejected the event or did not acknowledge it in time. */
         void missing();
     }
 }

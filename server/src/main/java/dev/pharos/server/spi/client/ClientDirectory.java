@@ -9,30 +9,32 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Queries, for operators, which clients are connected to the nodes of a cluster. Each node knows
- * its own clients; nodes that do not respond in time are left out. Thread: any; never blocks.
+ * Lets operators query the clients that are connected to the nodes of a cluster. Each node knows
+ * only its own clients. Nodes that do not respond in time are left out of the results. Thread-safe
+ * and non-blocking.
  */
 public interface ClientDirectory {
     /**
-     * Client that subscribes to a service. {@code clusters} lists the clusters of the service that
-     * it chose, as it spells them.
+     * A client that subscribes to a service.
+     *
+     * @param clusters the cluster list of the subscription, exactly as the client sent it
      */
     record SubscribedClient(Subscriber client, String clusters) {}
 
     /**
-     * Load of one node.
+     * The load of one node.
      *
-     * @param connections number of gRPC connections
-     * @param clients number of those connections that belong to clients
+     * @param connections the number of gRPC connections
+     * @param clients the number of gRPC connections that belong to clients
      * @param load the load average of the machine
-     * @param cpu the busy share of the machine's processors
+     * @param cpu the CPU utilization of the machine
      */
     record NodeLoad(NodeAddress node, int connections, int clients, double load, double cpu) {}
 
     /**
-     * Client with the services that it subscribes to, and the configurations that it listens to.
+     * A client, with the services that it subscribes to and the configurations that it listens to.
      *
-     * @param configs with the md5 that it has
+     * @param configs the md5 that the client has for each configuration
      */
     record ClientInterests(
             Subscriber client, List<ServiceName> services, Map<ConfigKey, String> configs) {}
@@ -41,17 +43,20 @@ public interface ClientDirectory {
     record ListeningClient(Subscriber client, String md5) {}
 
     /**
-     * Listener of one configuration, as the node that serves it knows it.
+     * A client that listens to one configuration, as seen by the node that serves the client.
      *
-     * @param md5 of the content that it has
+     * @param md5 the md5 of the content that the client has
      */
     record Listener(ConfigKey key, Subscriber client, String md5, Presence presence) {
 
-        /** All that two polls of one client have in common. */
+        /** The attributes that stay the same across the long polls of one client. */
         public record Origin(ConfigKey key, String ip, String app, String agent) {
             private static final int TEXT_MAX = 100;
 
-            /** Shortens what the client says of itself, since an origin outlasts its poll. */
+            /**
+             * Creates an origin. Truncates the texts that the client sent, because an origin is
+             * kept after its poll has ended.
+             */
             public static Origin of(ConfigKey key, Subscriber client) {
                 return new Origin(key, client.ip(), brief(client.app()), brief(client.agent()));
             }
@@ -65,45 +70,55 @@ public interface ClientDirectory {
             return Origin.of(key, client);
         }
 
-        /** A client that polls is absent between a notification and its next poll. Sent by name. */
+        /**
+         * Whether a listener is currently waiting for changes. A long-polling client is not waiting
+         * between a notification and its next poll. The constants are sent to other nodes by name.
+         */
         public enum Presence {
             WAITING,
-            /** It waits, with the poll that follows a notification of this node. */
+            /**
+             * The client is waiting again, in its first poll after a notification from this node.
+             */
             RETURNED,
-            /** It was told of a change, and has not polled again. */
+            /** The client was notified of a change, and has not polled again yet. */
             AWAY
         }
     }
 
     /**
-     * Listeners at all nodes.
+     * The listeners on all nodes.
      *
-     * @param byNode one list for each node that has answered
-     * @param silent nodes that have not, or that have lost track of some listeners
+     * @param byNode one list for each node that has responded
+     * @param silent the nodes that have not responded, or that could not track all their listeners
      */
     record Listeners(List<List<Listener>> byNode, List<NodeAddress> silent) {}
 
-    /** Pushes in one interval; {@code missing} were not acknowledged. */
+    /**
+     * The push statistics for one interval.
+     *
+     * @param missing the number of pushes that were not acknowledged
+     */
     record PushSample(long atMillis, double perSecond, long missing) {}
 
     /**
-     * Pushes of one node.
+     * The push statistics of one node.
      *
-     * @param samples the samples of the last minutes, oldest first
-     * @param slow clients whose acknowledgement is missing now
+     * @param samples the samples of the last few minutes, oldest first
+     * @param slow the clients that currently have an unacknowledged push
      */
     record PushReport(List<PushSample> samples, List<Subscriber> slow) {}
 
     /**
-     * Client program. An SDK has one connection for services and another for configurations, and
-     * only the address and the application name tell which belong together. So each gRPC connection
-     * without a name counts as a program of its own.
+     * A client application. An SDK opens one connection for services and another for
+     * configurations. Connections with the same IP address and application name are counted as one
+     * program. A gRPC connection without an application name counts as a separate program.
      *
-     * @param app name of the application; empty if the client does not say
-     * @param connection id of the gRPC connection of a program without a name; otherwise empty
+     * @param app the application name, or an empty string if the client sent none
+     * @param connection the id of the gRPC connection if the program has no name, otherwise an
+     *     empty string
      */
     record Program(String ip, String app, String connection) {
-        /** Name that clients for Java send where none is configured. */
+        /** The name that the Java client sends if no application name is configured. */
         private static final String UNNAMED = "unknown";
 
         public Program(String ip, String app) {
@@ -118,44 +133,51 @@ public interface ClientDirectory {
     }
 
     /**
-     * Resources of one node.
+     * The resource usage of one node.
      *
-     * @param version of the server
-     * @param memory the heap
-     * @param disk the disk with the data folder; nothing for a node without one
+     * @param version the version of the server
+     * @param memory the usage of the heap
+     * @param disk the usage of the disk that holds the data folder, or zero if the node has no data
+     *     folder
      */
     record NodeResources(
             NodeAddress node, String version, Duration uptime, Usage memory, Usage disk) {}
 
-    /** Used and total size of the heap or the disk. Unit: bytes. */
+    /** The used and total size of the heap or the disk, in bytes. */
     record Usage(long used, long total) {}
 
-    /** Number of clients that one node sends to another. Both are given by their HTTP address. */
+    /**
+     * The number of clients to move from one node to another. Both nodes are identified by their
+     * HTTP address.
+     */
     record Relocation(NodeAddress from, NodeAddress to, int clients) {}
 
     /** The gRPC connections of this node. */
     interface Connections {
         NodeLoad load();
 
-        /** Returns the clients, also those that neither subscribe nor listen to anything. */
+        /**
+         * Returns all connected clients, including clients that have no subscriptions or listeners.
+         */
         default List<Subscriber> clients() {
-            return List.of(); // for a node without gRPC clients
+            return List.of(); // the default for a node without gRPC clients
         }
 
         /**
-         * Asks clients to reconnect to other nodes, each to one of them; returns how many.
+         * Asks clients to reconnect to the target nodes of the relocations. Returns the number of
+         * clients that were asked.
          *
          * @param relocations the relocations from this node
          */
         default int relocate(List<Relocation> relocations) {
-            return 0; // for a node without gRPC clients
+            return 0; // the default for a node without gRPC clients
         }
     }
 
-    /** Returns the same queries, restricted to this node. */
+    /** Returns a directory that covers only this node. */
     ClientDirectory local();
 
-    /** Returns the subscribers of a service, each once. */
+    /** Returns the subscribers of a service, without duplicates. */
     CompletionStage<List<SubscribedClient>> subscribers(ServiceName service);
 
     /** Returns the addresses that listen to a configuration, with the md5 that each of them has. */
@@ -164,7 +186,10 @@ public interface ClientDirectory {
     /** Returns the clients that listen to a configuration. */
     CompletionStage<List<ListeningClient>> listeningClients(ConfigKey key);
 
-    /** Returns all listeners of some configurations, also those that are between two polls. */
+    /**
+     * Returns all listeners of the given configurations, including clients that are between two
+     * long polls.
+     */
     CompletionStage<Listeners> allListeners(List<ConfigKey> keys);
 
     /**
@@ -176,20 +201,22 @@ public interface ClientDirectory {
     CompletionStage<List<NodeLoad>> loads();
 
     /**
-     * Has each node ask some of its clients to reconnect to another; returns how many were asked.
-     * Nodes of version 0.1 keep theirs.
+     * Makes each node ask some of its clients to reconnect to another node. Returns the number of
+     * clients that were asked. Nodes that run version 0.1 do not move their clients.
      */
     CompletionStage<Integer> relocate(List<Relocation> plan);
 
-    /** Returns the programs whose IP address or name contains a text, each once. */
+    /**
+     * Returns the programs whose IP address or name contains the search text, without duplicates.
+     */
     CompletionStage<List<Program>> programs(String search);
 
-    /** Returns the clients at some IP addresses, with what they subscribe and listen to. */
+    /** Returns the clients at the given IP addresses, with their subscriptions and listeners. */
     CompletionStage<List<ClientInterests>> interests(List<String> ips);
 
-    /** Returns the pushes of each node; those of earlier versions are left out. */
+    /** Returns the push statistics of each node. Nodes that run an older release are left out. */
     CompletionStage<List<PushReport>> pushes();
 
-    /** Returns the resources of each node; those of earlier versions are left out. */
+    /** Returns the resource usage of each node. Nodes that run an older release are left out. */
     CompletionStage<List<NodeResources>> resources();
 }

@@ -6,11 +6,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * Immutable value with a cache of its encodings, so that a view sent to many clients is encoded
- * once. Encodings are held by soft references, and are dropped first when memory is short.
+ * An immutable value with a cache of its encodings, so that a view is encoded only once for many
+ * clients. The cache uses soft references, so the JVM can drop encodings when memory is low.
  *
- * <p>Limit: {@value #ENCODINGS_MAX} encodings are cached; further ones are made anew each time.
- * Thread: any.
+ * <p>At most {@value #ENCODINGS_MAX} encodings are cached. Any further encoding is computed on
+ * every call. Thread-safe.
  */
 public final class EncodedValue<T> {
     private static final int ENCODINGS_MAX = 16;
@@ -27,10 +27,10 @@ public final class EncodedValue<T> {
     }
 
     /**
-     * Returns the encoding for {@code key}, which {@code encode} creates if it is not cached.
+     * Returns the cached encoding for {@code key}, or calls {@code encode} to create it.
      *
-     * @param key identifies encoder and variant; its class is private to the encoder, which
-     *     guarantees the result type
+     * @param key a key that identifies the encoder and the variant. Its class must be private to
+     *     the encoder, so that the cached result always has the expected type.
      */
     @SuppressWarnings("unchecked") // a key class belongs to one encoder, with one result type
     public <F> F encoded(Object key, Function<T, F> encode) {

@@ -1,14 +1,18 @@
 package dev.pharos.server.spi.client;
 
 /**
- * Client's side of a subscription to all names that match a pattern. Thread: any; must not block.
+ * The listener of a client that subscribes to all names that match a pattern. Its methods may be
+ * called on any thread, and must not block.
  *
- * @param <N> name of a service or of a configuration
+ * @param <N> the type of the name of a service or a configuration
  */
 public interface NameListener<N> {
-    /** Reports that a name was added or removed; the published state tells which of the two. */
+    /**
+     * Called when a matching name was added or removed. The listener reads the published state to
+     * find out whether the name now exists.
+     */
     void changed(N name);
 
-    /** The client has disconnected, or has cancelled or replaced the subscription. */
+    /** Called when the client has disconnected, or has cancelled or replaced the subscription. */
     void ended();
 }

@@ -3,15 +3,15 @@ package dev.pharos.server.spi.client;
 import dev.pharos.core.model.ConfigKey;
 
 /**
- * Push channel to one waiting client: a gRPC connection, a pending long poll or a UDP receiver.
- * Compared by identity.
+ * A channel for pushing changes to one client. It is a gRPC connection, a pending long poll or a
+ * UDP receiver. Channels are compared by identity.
  */
 public interface PushChannel {
     /**
-     * Queues a change event. It may replace an earlier event about the same subject that has not
-     * been sent yet.
+     * Queues a change event. The event may replace an unsent event about the same service or
+     * configuration. Thread-safe and non-blocking.
      *
-     * <p>Returns false if the client is gone for good. Thread: any; never blocks.
+     * @return false if the client has disconnected permanently
      */
     boolean offer(ChangeEvent event);
 
@@ -19,21 +19,25 @@ public interface PushChannel {
     Subscriber subscriber();
 
     /**
-     * Returns the md5 of the content that the client has for this configuration; empty if it has
-     * none.
+     * Returns the md5 of the content that the client has for this configuration, or an empty string
+     * if it has no content.
      */
     default String md5(ConfigKey key) {
         return "";
     }
 
-    /** Returns whether this is the poll that follows a notification about a configuration. */
+    /**
+     * Returns whether this channel is the client's first long poll after a notification about the
+     * configuration.
+     */
     default boolean hasReturned(ConfigKey key) {
         return false;
     }
 
     /**
-     * Subscription of a client to a service. {@code clusters} lists the clusters of the service
-     * that the client chose, as it spells them.
+     * The subscription of a client to a service.
+     *
+     * @param clusters the cluster list of the subscription, exactly as the client sent it
      */
     record Subscription(PushChannel channel, String clusters) {
         /** Describes the client for operators. */

@@ -1,8 +1,15 @@
 package dev.pharos.server.spi.client;
 
-/** Waiting client, as shown to operators. {@code port} is 0 if the client has none. */
+/**
+ * A client that waits for changes, as shown to operators.
+ *
+ * @param port the client's port, or 0 if it has none
+ */
 public record Subscriber(String id, String ip, int port, String agent, String app) {
-    /** Returns whether this is a gRPC connection, whose id is {@code MILLIS_IP_PORT}. */
+    /**
+     * Returns whether the client uses gRPC. The id of a gRPC connection has the form {@code
+     * MILLIS_IP_PORT}.
+     */
     public boolean isGrpc() {
         return id.indexOf('_') > 0;
     }

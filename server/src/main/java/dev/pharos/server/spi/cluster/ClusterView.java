@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Status of the cluster: members, Raft roles and terms, reachability and lag. Thread: any; never
- * blocks.
+ * Provides the status of the cluster, including its members, their Raft roles and terms, their
+ * reachability and their lag. Thread-safe and non-blocking.
  */
 public interface ClusterView {
     /**
-     * Status of the cluster, as this node sees it.
+     * The status of the cluster, as this node sees it.
      *
-     * @param cluster the id of the cluster; absent before it is founded
-     * @param nodes this node and all nodes of the seed list and the Raft group, ordered by address.
-     *     At most one of them is shown as the leader of the newest term, and none as the leader of
-     *     an older one
-     * @param refusal why durable writes are refused now; absent if they are accepted
+     * @param cluster the id of the cluster, or empty before the cluster is founded
+     * @param nodes this node and all nodes of the seed list and the Raft group, sorted by address.
+     *     At most one node is shown as the leader, and only for the newest term.
+     * @param refusal the reason why durable writes are currently refused, or empty if they are
+     *     accepted
      */
     record Cluster(
             NodeId self,
@@ -30,7 +30,7 @@ public interface ClusterView {
             Optional<String> cluster,
             List<Node> nodes,
             Optional<Fault> refusal) {
-        /** Time after which all nodes know that a leader has died. */
+        /** The time after which all followers have noticed that their leader has failed. */
         private static final Duration LEADER_LOSS_KNOWN = Duration.ofSeconds(5);
 
         public Cluster {
@@ -42,7 +42,7 @@ public interface ClusterView {
             return find(self).orElseThrow();
         }
 
-        /** Returns the leader that this node follows; this node itself if it leads. */
+        /** Returns the current leader, which may be this node. */
         public Optional<Node> leader() {
             return ownNode().status().flatMap(RaftStatus::leader).flatMap(this::find);
         }
@@ -54,8 +54,8 @@ public interface ClusterView {
         }
 
         /**
-         * Finds another node without trouble that can answer requests that this one cannot: the
-         * leader, or else a follower.
+         * Finds another healthy node that can answer the requests that this node cannot answer.
+         * Prefers the leader to a follower.
          */
         public Optional<Node> findAnswering() {
             return fitOthers(RaftRole.LEADER)
@@ -67,7 +67,7 @@ public interface ClusterView {
                                             .findFirst());
         }
 
-        /** Finds the follower without trouble that has applied most of the log. */
+        /** Finds the healthy follower that has applied the most log entries. */
         public Optional<Node> findSuccessor() {
             return fitOthers(RaftRole.FOLLOWER)
                     .max(Comparator.comparingLong(node -> node.status().orElseThrow().applied()));
@@ -85,8 +85,9 @@ public interface ClusterView {
         }
 
         /**
-         * Followers do not notice the death of their leader at once, so one that is out of reach
-         * here counts only after a while.
+         * Returns whether a follower's leader is probably alive. A follower needs time to notice
+         * that its leader has failed. So if this node cannot reach that leader, it trusts the
+         * follower only after {@link #LEADER_LOSS_KNOWN}.
          */
         private boolean followsLivingLeader(Node follower) {
             return follower.status()
@@ -107,22 +108,23 @@ public interface ClusterView {
                     .toList();
         }
 
-        /** Finds a node by its id; empty while no node is known to have it. */
+        /** Finds a node by its id. Returns empty if no known node has this id. */
         public Optional<Node> find(NodeId id) {
             return nodes.stream().filter(node -> node.id().equals(Optional.of(id))).findFirst();
         }
     }
 
     /**
-     * One node.
+     * The status of one node.
      *
-     * @param id absent until the node has reported it
-     * @param grpcPort as reported by the node, or else derived from the defaults, like the other
-     *     ports
-     * @param since how long {@code liveness} has not changed
-     * @param problem why the node cannot be reached, or else the trouble that it reports; empty if
-     *     neither
-     * @param status its last reported Raft status; absent before the first report
+     * @param id the node id, or empty until the node has reported it
+     * @param grpcPort the gRPC port that the node has reported, or else the default port. The same
+     *     applies to the other ports.
+     * @param since the time since {@code liveness} last changed
+     * @param problem the reason why the node is unreachable, or else the problem that the node
+     *     reports, or else an empty string
+     * @param status the last Raft status that the node has reported, or empty before its first
+     *     report
      */
     record Node(
             NodeAddress address,
@@ -141,13 +143,13 @@ public interface ClusterView {
     }
 
     /**
-     * Raft status of a node, as reported by itself.
+     * The Raft status that a node reports about itself.
      *
-     * @param votedFor in this term
-     * @param leader the leader that it follows, or itself
-     * @param applied index of the last log entry that its state includes
-     * @param electionDue time until it starts an election, unless it hears from a leader
-     * @param heartbeatDue time until the leader's next heartbeat; zero on other nodes
+     * @param votedFor the node that it voted for in this term
+     * @param leader the leader that it follows, or the node itself if it is the leader
+     * @param applied the index of the last log entry that it has applied
+     * @param electionDue the time until it starts an election, unless a leader contacts it
+     * @param heartbeatDue the time until the leader's next heartbeat, or zero on other nodes
      */
     record RaftStatus(
             RaftRole role,
@@ -158,8 +160,8 @@ public interface ClusterView {
             Duration electionDue,
             Duration heartbeatDue) {
         /**
-         * Returns the same status with an unknown role, for a node that has not confirmed it
-         * lately.
+         * Returns a copy with the role {@code UNKNOWN}. Used for a node that has not confirmed its
+         * role recently.
          */
         public RaftStatus withUnknownRole() {
             return new RaftStatus(
@@ -175,7 +177,10 @@ public interface ClusterView {
 
     Cluster now();
 
-    /** Returns the refusal of a node without a leader in both languages; absent if it has one. */
+    /**
+     * Returns the reason why this node has no leader, in English and Chinese, or empty if it has a
+     * leader.
+     */
     default Optional<Phrase> whyNoLeader() {
         return Optional.empty();
     }

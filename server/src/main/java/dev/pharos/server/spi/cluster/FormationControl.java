@@ -1,13 +1,14 @@
 package dev.pharos.server.spi.cluster;
 
-/** Operator control over a cluster that is not founded yet. Thread: any; never blocks. */
+/** Lets an operator control a cluster that is not founded yet. Thread-safe and non-blocking. */
 public interface FormationControl {
     /**
-     * Founds the cluster without waiting for these nodes; they can be added when they start later.
+     * Founds the cluster without waiting for the given nodes. They can be added later, when they
+     * start.
      *
-     * @param nodes in the format of the seed list
-     *     <p>Throws: {@code FaultException} if the list is invalid, the cluster is already founded,
-     *     or this node is standalone.
+     * @param nodes the nodes, in the format of the seed list
+     *     <p>Throws a {@code FaultException} if the list is invalid, the cluster is already
+     *     founded, or this node is standalone.
      */
     void formWithout(String nodes);
 }

@@ -4,10 +4,10 @@ import dev.pharos.server.spi.NodeAddress;
 import java.util.List;
 
 /**
- * Effect that a list of nodes has once all members have it.
+ * A preview of how the membership would change if all members used a given list of nodes.
  *
- * @param nodes the members and the listed nodes, ordered by address
- * @param mistakes what should be corrected first
+ * @param nodes the current members and the listed nodes, sorted by address
+ * @param mistakes the problems that should be corrected before the list is used
  */
 public record ListPreview(List<Node> nodes, List<String> mistakes) {
     public ListPreview {
@@ -15,7 +15,7 @@ public record ListPreview(List<Node> nodes, List<String> mistakes) {
         mistakes = List.copyOf(mistakes);
     }
 
-    /** Effect on one node. */
+    /** The effect of the list on one node. */
     public enum Change {
         STAYS,
         JOINS,
@@ -23,18 +23,18 @@ public record ListPreview(List<Node> nodes, List<String> mistakes) {
     }
 
     /**
-     * One node.
+     * The preview for one node.
      *
-     * @param detail when the change happens, or the trouble of a node that stays
+     * @param detail a text that says when the change happens, or which problem a remaining node has
      */
     public record Node(NodeAddress address, Change change, String detail) {}
 
-    /** Returns the number of members afterwards. */
+    /** Returns the number of members after the change. */
     public int members() {
         return Math.toIntExact(nodes.stream().filter(one -> one.change() != Change.LEAVES).count());
     }
 
-    /** Returns how many of them durable writes need. */
+    /** Returns the number of members that durable writes need after the change. */
     public int majority() {
         return members() / 2 + 1;
     }

@@ -5,46 +5,53 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Operator control over a running cluster. Thread: any; only {@link #preview} blocks. Fails: {@code
- * FaultException}, thrown or from the stage.
+ * Lets an operator control a running cluster. Thread-safe. Only {@link #preview} blocks.
+ *
+ * <p>Methods report failures with a {@code FaultException}, which they either throw or return in a
+ * failed stage.
  */
 public interface Maintenance {
     /**
-     * Progress of the move of all gRPC clients to other nodes.
+     * The progress of moving all gRPC clients to other nodes.
      *
-     * @param isDone whether this node is not ready, and only clients that keep coming back are left
-     * @param clients number of connected clients
+     * @param isDone whether the move has finished. This node is then not ready, and only clients
+     *     that keep reconnecting to it are left.
+     * @param clients the number of connected clients
      */
     record MoveProgress(boolean isDone, int clients) {}
 
     /**
-     * Returns what a list of nodes would do.
+     * Returns how a list of nodes would change the membership.
      *
-     * @param list absent: the list of this node
+     * @param list the list to preview, or empty for this node's own list
      */
     ListPreview preview(Optional<String> list);
 
     /**
-     * Moves the lead, wherever it is, and returns the new leader.
+     * Transfers leadership to another node, and returns the new leader. This node does not have to
+     * be the current leader.
      *
-     * @param to absent: the follower without trouble that has applied most
+     * @param to the new leader, or empty to choose the healthy follower that has applied the most
+     *     log entries
      */
     CompletionStage<NodeAddress> transferLeader(Optional<NodeAddress> to);
 
     /**
-     * Makes this node not ready, and keeps the lead away from it, until {@link #undoDrain} or a
-     * restart. Fails if no other node can serve.
+     * Marks this node as not ready, and prevents it from being the leader. This lasts until {@link
+     * #undoDrain} or a restart. Fails if no other node can serve clients.
      */
     void drain();
 
     void undoDrain();
 
-    /** Returns why a stop of this node would end durable writes now; empty if it would not. */
+    /**
+     * Returns a warning if stopping this node now would make durable writes fail, otherwise empty.
+     */
     Optional<String> majorityWarning();
 
     /**
-     * Returns whether the majority needs this node until a member that is down comes back. Members
-     * that are only drained count as running, so nodes that stop together never wait for each
+     * Returns whether the cluster needs this node for its majority because another member is down.
+     * Drained members count as running, so nodes that stop at the same time never wait for each
      * other.
      */
     boolean holdsMajority();

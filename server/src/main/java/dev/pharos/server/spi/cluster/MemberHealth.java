@@ -3,17 +3,23 @@ package dev.pharos.server.spi.cluster;
 import dev.pharos.core.model.Fault;
 import java.util.Optional;
 
-/** Health of this node's member of a Raft group of several. Thread: any; never blocks. */
+/**
+ * The health of this node as a member of a Raft group with several nodes. Thread-safe and
+ * non-blocking.
+ */
 public interface MemberHealth {
-    /** Returns why the disk is not fit for a leader: it is full, has failed or is very slow. */
+    /**
+     * Returns a fault if the disk is full, has failed or is very slow. Such a node should not be
+     * the leader.
+     */
     Optional<Fault> diskTrouble();
 
-    /** Returns why this member lacks changes that it knows to be committed. */
+    /** Returns a fault if this member knows of committed changes that it has not applied yet. */
     Optional<Fault> lag();
 
     /**
-     * Returns why this member cannot know whether it lacks changes: no leader has confirmed its
-     * state lately.
+     * Returns a fault if no leader has confirmed this member's state recently. The member then
+     * cannot know whether it is up to date.
      */
     Optional<Fault> isolation();
 }

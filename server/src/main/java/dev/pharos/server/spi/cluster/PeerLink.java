@@ -5,17 +5,18 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Messages between nodes, addressed by node id and never by network address. A message may be lost,
- * delayed or repeated. Messages of one topic to one node stay in order while their connection
- * lasts.
+ * Sends messages between nodes. A node is addressed by its node id, never by its network address. A
+ * message may be lost, delayed or duplicated. Messages with the same topic and target stay in order
+ * as long as the connection lasts.
  *
- * <p>Thread: any; never blocks, never throws. Limit: {@link #MESSAGE_MAX} bytes for a message. The
- * queue for each node is bounded; when it is full, messages are dropped or refused.
+ * <p>All methods are thread-safe, and never block or throw. A message may have at most {@link
+ * #MESSAGE_MAX} bytes. Each target node has a bounded queue. When that queue is full, messages are
+ * dropped or refused.
  */
 public interface PeerLink {
     int MESSAGE_MAX = 16 << 20;
 
-    /** Subject of a message. Each topic has one handler. */
+    /** The kind of a message. Each topic has one handler. */
     enum Topic {
         MEMBERSHIP(1),
         RAFT(2),
@@ -34,7 +35,10 @@ public interface PeerLink {
             this.number = number;
         }
 
-        /** Returns the number on the wire, which must never be reused for another topic. */
+        /**
+         * Returns the number that identifies this topic in messages. A number must never be reused
+         * for another topic.
+         */
         public int number() {
             return number;
         }
@@ -43,8 +47,8 @@ public interface PeerLink {
     /** Handles the messages of a topic. Must not block. */
     interface MessageHandler {
         /**
-         * Returns the answer. A failed stage is reported to the sender as a failure. If the sender
-         * expects no answer, it is dropped.
+         * Handles a message and returns the response. A failed stage is reported to the sender as a
+         * failure. If the sender expects no response, the response is dropped.
          */
         CompletionStage<byte[]> answer(NodeId from, byte[] message);
     }
@@ -54,7 +58,9 @@ public interface PeerLink {
         void changed(NodeId peer, boolean reached);
     }
 
-    /** The request was certainly not sent. */
+    /**
+     * Signals that the target node is unreachable, and that the request was definitely not sent.
+     */
     final class UnreachableException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -63,26 +69,29 @@ public interface PeerLink {
         }
     }
 
-    /** Sets the handler of a topic. Order: before its first message arrives. */
+    /** Sets the handler of a topic. Call this before the first message of that topic can arrive. */
     void handle(Topic topic, MessageHandler handler);
 
-    /** Returns whether the node is connected, so that a message may arrive. */
+    /** Returns whether this node is currently connected to the peer. */
     boolean reaches(NodeId peer);
 
     /**
-     * Returns what operators call a node, this one included: its address if that is known, else its
-     * id.
+     * Returns the name to show to operators for any node, including this node. The name is the
+     * node's address if it is known, and otherwise its id.
      */
     default String nameOf(NodeId node) {
         return node.value();
     }
 
-    /** Sends a message without waiting for an answer, or drops it. */
+    /**
+     * Sends a message without waiting for a response. The message is dropped if it cannot be sent.
+     */
     void send(NodeId peer, Topic topic, byte[] message);
 
     /**
-     * Sends a request and returns the answer. Fails: {@link UnreachableException} (not sent),
-     * {@code TimeoutException} or any other failure (the node may have received it).
+     * Sends a request and returns the response. Fails with {@link UnreachableException} if the
+     * request was not sent. After a {@code TimeoutException} or any other failure, the peer may
+     * have received the request.
      */
     CompletionStage<byte[]> request(NodeId peer, Topic topic, byte[] message, Duration timeout);
 

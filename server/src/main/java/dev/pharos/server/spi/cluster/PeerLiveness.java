@@ -1,12 +1,12 @@
 package dev.pharos.server.spi.cluster;
 
-/** Liveness of another node, as seen by this one. */
+/** The liveness of another node, as seen by this node. */
 public enum PeerLiveness {
-    /** Has never responded, also not before this node started. */
+    /** The node has never responded, not even before this node's last restart. */
     UNKNOWN,
     UP,
-    /** Was in contact before, and is unreachable now. */
+    /** The node has responded before, but is unreachable now. */
     SUSPECT,
-    /** Unreachable for so long that clients connected to it count as gone. */
+    /** The node has been unreachable for so long that its clients are considered dead. */
     DOWN
 }

@@ -3,14 +3,17 @@ package dev.pharos.server.spi.cluster;
 import dev.pharos.core.model.NodeId;
 import java.util.concurrent.CompletionStage;
 
-/** Operator control over this node's member of the Raft group. Thread: any; never blocks. */
+/**
+ * Lets an operator control the Raft member that runs on this node. Thread-safe and non-blocking.
+ */
 public interface RaftControl {
-    /** Takes a snapshot of the state, after which the log before it can be deleted. */
+    /** Takes a snapshot of the state, so that older log entries can be deleted. */
     CompletionStage<Void> takeSnapshot();
 
     /**
-     * Hands leadership from this node to another voting member, and completes when that one leads.
-     * Fails: {@code FaultException} if this node does not lead, or still leads after a while.
+     * Transfers leadership from this node to another voting member. The stage completes when that
+     * member is the leader. Fails with a {@code FaultException} if this node is not the leader, or
+     * if the transfer times out.
      */
     CompletionStage<Void> transferLeadership(NodeId to);
 }

@@ -4,12 +4,12 @@ package dev.pharos.server.spi.cluster;
 public enum RaftRole {
     LEADER,
     FOLLOWER,
-    /** Has not heard from a leader for longer than the election timeout. */
+    /** The node has received no message from a leader within the election timeout. */
     CANDIDATE,
-    /** Is catching up and has no vote yet. */
+    /** The node is catching up and cannot vote yet. */
     LEARNER,
-    /** Is not a member of a Raft group yet. */
+    /** The node is not a member of a Raft group yet. */
     NONE,
-    /** Has not reported its role lately, or its report is out of date. */
+    /** The node has not reported its role recently, or its report is out of date. */
     UNKNOWN
 }

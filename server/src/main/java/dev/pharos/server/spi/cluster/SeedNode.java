@@ -9,13 +9,14 @@ import java.util.OptionalInt;
 /**
  * One node of the seed list.
  *
- * @param address where the node serves HTTP. The host is in lower case without a trailing dot, and
- *     {@code localhost} becomes 127.0.0.1, so that each node has one form
- * @param peerPort the port for other nodes, if it is not at the usual offset from the HTTP port
+ * @param address the HTTP address of the node. The host is normalized to lower case without a
+ *     trailing dot, and {@code localhost} becomes 127.0.0.1.
+ * @param peerPort the port for traffic between nodes, if it is not at the default offset from the
+ *     HTTP port
  */
 public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Comparable<SeedNode> {
     private static final String EXPECTED =
-            "HOST, HOST:PORT or [IPV6]:PORT, each with or without ?raft_port=PORT";
+            "HOST, HOST:PORT or [IPV6]:PORT, optionally followed by ?raft_port=PORT";
     private static final String PEER_PORT = "raft_port=";
     private static final String NAME = "[a-z0-9_]([a-z0-9._-]*[a-z0-9_])?";
     private static final String NUMBERS = "[0-9.]+";
@@ -26,11 +27,11 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
     private static final String LOCAL = "127.0.0.1";
 
     /**
-     * Parses one entry.
+     * Parses one entry of a seed list.
      *
-     * @param where the entry's file and line, for error messages
-     * @param standardPort the port if the entry has none
-     * @throws FaultException if the entry is invalid, with its place and text
+     * @param where the file and line of the entry, for error messages
+     * @param standardPort the port to use if the entry has none
+     * @throws FaultException if the entry is invalid
      */
     static SeedNode parse(String text, String where, int standardPort) {
         int question = text.indexOf('?');
@@ -50,7 +51,10 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
         return new SeedNode(new NodeAddress(host, port), peerPort);
     }
 
-    /** Two colons without brackets are an IPv6 address without a port. */
+    /**
+     * Returns the index of the colon before the port, or -1 if there is no port. A text with
+     * several colons and no brackets is an IPv6 address without a port.
+     */
     private static int colonBeforePort(String text) {
         int colon = text.lastIndexOf(':');
         boolean bracketed = text.startsWith("[");
@@ -96,7 +100,7 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
         return FaultException.invalid(where, text, expected);
     }
 
-    /** Returns whether this is a loopback address, which leads every machine to itself. */
+    /** Returns whether the host is a loopback address, which other machines cannot reach. */
     public boolean isLoopback() {
         String host = address.host();
         return host.matches("127\\." + NUMBERS) || host.matches("(0*:)+:?0*1");
@@ -108,7 +112,10 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
         return host.indexOf(':') < 0 && !host.matches(NUMBERS);
     }
 
-    /** Returns the port for other nodes, which by default is {@code offset} from the HTTP port. */
+    /**
+     * Returns the port for traffic between nodes. By default, this is the HTTP port plus {@code
+     * offset}.
+     */
     public int peerPort(int offset) {
         return peerPort.orElse(address.port() + offset);
     }

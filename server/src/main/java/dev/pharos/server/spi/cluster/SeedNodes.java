@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Seed list: the nodes that are meant to form the cluster. Lists are equal if they name the same
- * nodes, regardless of order and repetition.
+ * The seed list, which names the nodes that should form the cluster. Two lists are equal if they
+ * name the same nodes, regardless of order and duplicates.
  *
- * @param seeds sorted and distinct; never empty
+ * @param seeds the nodes, sorted and without duplicates. The list is never empty.
  */
 public record SeedNodes(List<SeedNode> seeds) {
     private static final char COMMENT = '#';
@@ -28,11 +28,11 @@ public record SeedNodes(List<SeedNode> seeds) {
     }
 
     /**
-     * Parses a list. Entries are separated by commas, semicolons, spaces or line breaks; a {@code
+     * Parses a list. Entries are separated by commas, semicolons, spaces or line breaks. A {@code
      * #} starts a comment.
      *
-     * @param source the file or setting, for error messages
-     * @param standardPort the port of entries that have none
+     * @param source the name of the file or setting, for error messages
+     * @param standardPort the port to use for entries without a port
      * @throws FaultException if an entry is invalid, a node appears with two different peer ports,
      *     or the list is empty
      */
@@ -45,7 +45,11 @@ public record SeedNodes(List<SeedNode> seeds) {
                 SeedNode seed = SeedNode.parse(word, where, standardPort);
                 SeedNode before = byAddress.putIfAbsent(seed.address(), seed);
                 if (before != null && !before.equals(seed)) {
-                    throw wrong(where, word, "one raft_port; the list also has " + before);
+                    throw wrong(
+                            where,
+                            word,
+                            "the same raft_port in all entries for this node; the list also has "
+                                    + before);
                 }
             }
         }
@@ -56,8 +60,9 @@ public record SeedNodes(List<SeedNode> seeds) {
     }
 
     /**
-     * Returns the entries, as they are written, of each node that a valid list names more than
-     * once. {@link #parse} merges them, so the cluster has fewer members than the list has entries.
+     * Finds the nodes that a valid list names more than once, and returns the original entries for
+     * each of them. {@link #parse} merges such entries, so the cluster has fewer members than the
+     * list has entries.
      */
     public static List<List<String>> repeatedEntries(String text, int standardPort) {
         Map<NodeAddress, List<String>> byAddress = new TreeMap<>();
@@ -96,7 +101,10 @@ public record SeedNodes(List<SeedNode> seeds) {
         return seeds.stream().filter(seed -> seed.address().equals(address)).findFirst();
     }
 
-    /** Returns the union of both lists. Where both have an address, this list's entry is kept. */
+    /**
+     * Returns the union of both lists. If both lists contain an address, the entry of this list is
+     * kept.
+     */
     public SeedNodes union(SeedNodes other) {
         List<SeedNode> all = new ArrayList<>(seeds);
         for (SeedNode seed : other.seeds) {

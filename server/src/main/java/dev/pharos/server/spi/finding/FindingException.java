@@ -2,7 +2,10 @@ package dev.pharos.server.spi.finding;
 
 import java.io.IOException;
 
-/** Failure whose reason is a finding, so that a refused start and {@code doctor} say the same. */
+/**
+ * An exception that carries a finding, so that a failed start and {@code pharos doctor} show the
+ * same message.
+ */
 public final class FindingException extends IOException {
     private static final long serialVersionUID = 1;
 
@@ -17,7 +20,10 @@ public final class FindingException extends IOException {
         return finding;
     }
 
-    /** Returns the finding of a failure; if it has none, one of this kind with its message. */
+    /**
+     * Returns the finding that a failure carries. If it carries none, creates a finding of the kind
+     * {@code otherwise} from the failure's message.
+     */
     public static Findings.Finding findingOf(
             Exception failure, FindingKind otherwise, Object place) {
         return failure instanceof FindingException known

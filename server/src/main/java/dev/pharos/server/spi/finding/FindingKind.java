@@ -6,182 +6,193 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Catalogue of all findings: a code, then cause and remedy, each in English and in Chinese. Kinds
- * that are forms of one condition share their code. {@code docs/troubleshooting.md} is written from
- * this list. A finding that names a namespace, service or configuration must say so with {@code
- * Finding.naming}, because health needs no login.
+ * The catalogue of all findings. Each kind has a code, a cause and a remedy, and both texts exist
+ * in English and Chinese. Kinds that describe variants of the same problem share a code. {@code
+ * docs/troubleshooting.md} is generated from this catalogue.
+ *
+ * <p>If a finding names a namespace, service or configuration, mark it with {@code Finding.naming},
+ * because the health endpoint needs no login.
  */
 public enum FindingKind {
-    // The list of nodes, and the nodes in it.
+    // Problems with the node list and with the listed nodes.
     LIST_UNUSABLE(
             "list-unusable",
             "{reason}",
             "节点列表无法使用：{reason}",
-            "correct the list; a running node reads its file again at once, and keeps the"
-                    + " former list until then",
+            "correct the node list. A running node reloads the file immediately, and uses the"
+                    + " previous list until then",
             "请修正列表；运行中的节点会立即重新读取文件，在此之前沿用原列表"),
     LOCALHOST_LISTED(
             "localhost-listed",
-            "{place}: {entry} leads each machine to itself, so {others} cannot reach that node",
+            "{place}: {entry} is a loopback address, so {others} cannot reach that node",
             "{place}：{entry} 在每台机器上都指向其自身，因此 {others} 无法连接该节点",
-            "list it by an address of its machine; or use such addresses for all nodes, if"
-                    + " they run on one machine",
+            "list that node by the network address of its machine. If all nodes run on one machine,"
+                    + " you can instead use loopback addresses for all of them",
             "请改用该节点所在机器的地址；如果所有节点都在一台机器上，请全部使用这类地址"),
     NODE_LISTED_TWICE(
             "node-listed-twice",
-            "{place}: the entries {entries} lead to one node",
+            "{place}: the entries {entries} refer to the same node",
             "{place}：{entries} 指向同一个节点",
-            "name each node once in the list",
+            "list each node only once",
             "请在列表中每个节点只写一次"),
     NODE_NOT_LISTED(
             "node-not-listed",
-            "none of the entries of {place} is this node",
+            "this node is not listed in {place}",
             "{place} 中没有本节点",
-            "this node is at {address}: add that to the list on all nodes, or set server.port"
-                    + " and nacos.inetutils.ip-address to the listed address",
+            "add this node's address, {address}, to the node list on all nodes. Or set server.port"
+                    + " and nacos.inetutils.ip-address to match an entry of the list",
             "本节点位于 {address}：请在所有节点的列表中加入它，或将 server.port 和 nacos.inetutils.ip-address 设为列表中的地址"),
     NAME_LACKS_NODE(
             "node-not-listed",
-            "none of the entries of {place} is this node",
+            "this node is not listed in {place}",
             "{place} 中的域名未解析到本节点",
-            "wait until the name also resolves to this node, at {address}",
+            "wait until the DNS name also resolves to this node's address, {address}",
             "请等待该域名也解析到本节点 {address}"),
     LISTS_DIFFER(
             "lists-differ",
-            "the nodes have different lists: {own} here, and {other} at {place} ({source})",
+            "the nodes have different lists: this node has {own}, but {place} has {other}"
+                    + " ({source})",
             "节点列表不一致：本节点为 {own}，{place} 为 {other}（{source}）",
-            "give all nodes the same list",
+            "give all nodes the same node list",
             "请让所有节点使用相同的列表"),
     ADDRESSES_DIFFER(
             "lists-differ",
-            "the nodes have different lists: {own} here, and {other} at {place} ({source})",
+            "the nodes have different lists: this node has {own}, but {place} has {other}"
+                    + " ({source})",
             "节点列表不一致：本节点为 {own}，{place} 为 {other}（{source}）",
-            "wait until the name resolves to the same addresses on all nodes",
+            "wait until the DNS name resolves to the same addresses on all nodes",
             "请等待该域名在所有节点上解析出相同的地址"),
     NOT_LISTED_THERE(
             "lists-differ",
             "{place} refuses this node: {reason}",
             "{place} 拒绝了本节点，因为其列表中没有本节点连接时所用的地址：{reason}",
-            "give all nodes the same list, with the addresses that they connect from; or set"
-                    + " the same pharos.cluster.secret on all",
+            "give all nodes the same node list, and list each node by the address that it connects"
+                    + " from. Or set the same pharos.cluster.secret on all nodes",
             "请让所有节点使用相同的列表，并写入它们发起连接所用的地址；或在所有节点上设置相同的 pharos.cluster.secret"),
     ENTRY_REFUSED(
             "entry-refused",
-            "{place} is not reached: nothing listens at its port for nodes (connection refused)",
+            "{place} is unreachable because nothing listens on its peer port (connection refused)",
             "{place} 无法连接：其节点间通信端口无人监听（连接被拒绝）",
-            "start the node there; if it is gone for good, or the entry is wrong, correct the"
-                    + " list on all nodes (the port for nodes is by default 1000 below the listed"
-                    + " one)",
+            "start that node. If the node no longer exists or its entry is wrong, correct the node"
+                    + " list on all nodes. By default, the peer port is the listed HTTP port minus"
+                    + " 1000",
             "请启动该节点；如果它已永久下线或地址有误，请修正所有节点的列表（节点间通信端口默认为所列端口减 1000）"),
     ENTRY_SILENT(
             "entry-silent",
-            "{place} is not reached: its port for nodes does not answer",
+            "{place} is unreachable because its peer port does not respond",
             "{place} 无法连接：其节点间通信端口没有响应",
-            "see that its machine and process run, and that no firewall blocks that port (by"
-                    + " default 1000 below the HTTP port); if the port accepts connections, the"
-                    + " node is paused or another program has the port: run `pharos doctor` there",
+            "check that its machine and its process are running, and that no firewall blocks the"
+                    + " peer port (by default the HTTP port minus 1000). If the port accepts"
+                    + " connections, then the node is paused or another program uses the port. In"
+                    + " that case, run `pharos doctor` on that machine",
             "请确认其机器和进程在运行，且防火墙未拦截该端口（默认为 HTTP 端口减 1000）；如果该端口接受连接，"
                     + "则节点已被暂停或端口被其他程序占用：请在该机器上执行 `pharos doctor`"),
     ENTRY_UNRESOLVED(
             "entry-unresolved",
-            "{place} is not reached: its host name cannot be resolved",
+            "{place} is unreachable because its host name cannot be resolved",
             "{place} 无法连接：无法解析其主机名",
-            "correct the name in the list on all nodes, or add it to DNS or /etc/hosts",
+            "correct the host name in the node list on all nodes, or add it to DNS or /etc/hosts",
             "请在所有节点的列表中修正该名称，或将其加入 DNS 或 /etc/hosts"),
     ENTRY_NOT_A_NODE(
             "entry-not-a-node",
-            "another program answers at the port for nodes of {place}: {reason}",
+            "a program other than Pharos answers on the peer port of {place}: {reason}",
             "{place} 的节点间通信端口上应答的是其他程序：{reason}",
-            "list the node by its HTTP port, whose port for nodes is 1000 below; or end that"
-                    + " program, and start the node",
+            "check that the node list contains the node's HTTP port, because the peer port is that"
+                    + " port minus 1000. If the list is correct, stop the other program and start"
+                    + " the node",
             "请在列表中写节点的 HTTP 端口（节点间通信端口为其减 1000）；或结束该程序并启动节点"),
     ENTRY_FAILED(
             "entry-failed",
-            "{place} is not reached: {reason}",
+            "{place} is unreachable: {reason}",
             "{place} 无法连接：{reason}",
-            "run `pharos doctor` on that node, and compare the TLS settings of the two",
+            "run `pharos doctor` on that node, and compare the TLS settings of both nodes",
             "请在该节点上执行 `pharos doctor`，并比较两个节点的 TLS 设置"),
     WRONG_SECRET(
             "wrong-secret",
             "{place} and this node have different secrets: {reason}",
             "{place} 与本节点的密钥不同：{reason}",
-            "set the same pharos.cluster.secret on both, and restart the one that you"
-                    + " changed; `pharos cluster token` prints that of a node that has one,"
-                    + " and elsewhere makes up a new one, which all nodes then need",
+            "set the same pharos.cluster.secret on both nodes, and restart the node that you"
+                    + " changed. On a node that has a secret, `pharos cluster token` prints it. On"
+                    + " a node without a secret, the command generates a new secret, which you must"
+                    + " then set on all nodes",
             "请在两个节点上设置相同的 pharos.cluster.secret，并重启被修改的节点；"
                     + "在已有密钥的节点上执行 `pharos cluster token` 可输出其密钥，在其他节点上则会生成新密钥，须用于所有节点"),
     VERSION_CANNOT_JOIN(
             "version-cannot-join",
-            "{place} runs a version that cannot work with this one: {reason}",
+            "{place} runs a release that is incompatible with this node: {reason}",
             "{place} 运行的版本无法与本节点协作：{reason}",
-            "install the same release on both; `pharos --version` prints it",
+            "install the same release on both nodes. `pharos --version` shows the installed"
+                    + " release",
             "请在两个节点上安装相同的版本；`pharos --version` 可显示版本"),
     OTHER_CLUSTER(
             "other-cluster",
-            "the data folder of {place} is of the cluster {odd}, and that of {others} of the"
-                    + " cluster {usual}",
+            "the data folder of {place} belongs to the cluster {odd}, but the data of {others}"
+                    + " belongs to the cluster {usual}",
             "{place} 的数据目录属于集群 {odd}，而 {others} 的属于集群 {usual}",
-            "if {usual} is the right one, stop {place}, move its data folder aside and start"
-                    + " it again: it joins and is filled; else take the wrong nodes out of"
-                    + " the list",
+            "if {usual} is the correct cluster, stop {place}, move its data folder elsewhere, and"
+                    + " start it again. It then joins the cluster and receives the data. Otherwise,"
+                    + " remove the wrong nodes from the node list",
             "如果 {usual} 是正确的集群，请停止 {place}，移走其数据目录后重新启动，它会加入并同步数据；否则请从列表中删除错误的节点"),
     CLUSTERS_MIXED(
             "other-cluster",
             "{memberships}",
             "列表中的节点属于不同的集群：{memberships}",
-            "clusters cannot be merged: keep the nodes of one in the list, and start the"
-                    + " others with empty data folders",
+            "clusters cannot be merged. Keep the nodes of one cluster in the node list, and start"
+                    + " the other nodes with empty data folders",
             "集群无法合并：请在列表中保留一个集群的节点，其余节点用空的数据目录启动"),
     DATA_CONFLICT(
             "data-conflict",
-            "this node, at {place}, has data of its own, and {others}",
+            "this node ({place}) already has its own data, and {others}",
             "本节点 {place} 已有自己的数据，而{others}",
-            "empty the data folders of the nodes whose data is not needed, and restart them;"
-                    + " a backup can be restored on the cluster's first node",
+            "empty the data folders of the nodes whose data you do not need, and restart those"
+                    + " nodes. If you have a backup, you can restore it on the first node of the"
+                    + " cluster",
             "请清空不需要其数据的节点的数据目录并重启；备份可以在集群的第一个节点上恢复"),
     FOLDER_COPIED(
             "folder-copied",
-            "the node at {place} has the same node id, {id}, as {other}: one of the two runs"
-                    + " on a copy of the other's data folder",
+            "the node at {place} has the same node id ({id}) as {other}, so one of them runs on a"
+                    + " copy of the other node's data folder",
             "{place} 与{other}的节点 ID 相同（{id}）：其中一个使用了另一个的数据目录副本",
-            "empty the data folder of the newer one, and restart it",
+            "empty the data folder of the newer node, and restart that node",
             "请清空较新节点的数据目录并重启"),
     EVEN_MEMBERS(
             "even-members",
-            "the cluster has {count} members, and survives no more failures than one of {fewer}",
+            "the cluster has {count} members, but tolerates no more failures than a cluster of"
+                    + " {fewer}",
             "集群有 {count} 个成员，能容忍的故障数并不比 {fewer} 个成员时多",
-            "add a node to the list on all nodes and start it, or take one out",
-            "请在所有节点的列表中增加一个节点并启动它，或去掉一个"),
+            "use an odd number of members. Either add a node to the node list on all nodes and"
+                    + " start it, or remove a node",
+            "请使用奇数个成员：在所有节点的列表中增加一个节点并启动它，或去掉一个"),
     REPEATED_ELECTIONS(
             "repeated-elections",
-            "there were {count} or more elections within {minutes} minutes",
+            "there were {count} or more leader elections within {minutes} minutes",
             "{minutes} 分钟内发生了至少 {count} 次选举",
-            "unless you moved the lead, look for packet loss between the nodes, and for nodes"
-                    + " short of processor time or memory",
+            "unless you transferred the leadership yourself, check for packet loss between the"
+                    + " nodes, and for nodes that are short of CPU or memory",
             "如果不是手动转移领导权，请检查节点间是否丢包，以及节点的 CPU 或内存是否不足"),
     CLOCK_OFF(
             "clock-off",
-            "the clock of {place} differs from that of {others} by about {minutes} min;"
-                    + " logins may end early or late, and recorded times are wrong",
+            "the clock of {place} differs from the time on {others} by about {minutes} min. Logins"
+                    + " may expire too early or too late, and recorded times are wrong",
             "{place} 的时钟与 {others} 相差约 {minutes} 分钟；登录可能提前或延迟失效，记录的时间也不准确",
             "synchronize the clocks of the machines with NTP; no restart is needed",
             "请用 NTP 同步各机器的时钟，无需重启"),
     RELEASE_TOO_EARLY(
             "version-cannot-join",
-            "{place} is not added: it runs an earlier release, which cannot read the data of"
+            "{place} cannot join because it runs an earlier release, which cannot read the data of"
                     + " this cluster",
             "{place} 未被加入：它运行的版本较旧，无法读取本集群的数据",
             "upgrade that node",
             "请升级该节点"),
     REPLACEMENT_AWAITED(
             "removal-waits",
-            "{place} is not removed until {nodes} has joined",
+            "{place} will not be removed until {nodes} has joined",
             "在 {nodes} 加入之前，不会移除 {place}",
-            "start the new node, or take it out of all lists",
+            "start the new node, or remove it from the node list on all nodes",
             "请启动新节点，或从所有列表中删除它"),
     MAJORITY_AWAITED(
             "removal-waits",
-            "{place} is not removed until a majority of the remaining members runs",
+            "{place} will not be removed until a majority of the remaining members is running",
             "在其余成员的多数运行之前，不会移除 {place}",
             "start the members that are down",
             "请启动已停止的成员"),
@@ -189,14 +200,15 @@ public enum FindingKind {
             "node-removed",
             "node {place} was removed from the cluster {cluster}",
             "节点 {place} 已从集群 {cluster} 中移除",
-            "use another node, and stop this one; to take it back, add {entry} to the list of"
-                    + " all nodes",
+            "use another node, and stop this node. To bring it back into the cluster, add {entry}"
+                    + " to the node list on all nodes",
             "请改用其他节点并停止本节点；如需恢复，请将 {entry} 加入所有节点的列表"),
     NODE_DRAINING(
             "node-draining",
             "node {place} is drained",
             "节点 {place} 已被排空",
-            "use another node; `pharos drain --undo` there, or a restart, ends the drain",
+            "use another node. To end the drain, run `pharos drain --undo` on the drained node, or"
+                    + " restart it",
             "请改用其他节点；在该节点上执行 `pharos drain --undo` 或重启即可结束排空"),
     NODE_IN_TROUBLE(
             "node-in-trouble",
@@ -205,17 +217,19 @@ public enum FindingKind {
             "run `pharos doctor` on that node",
             "请在该节点上执行 `pharos doctor`"),
 
-    // Reasons why there is no leader; they are also the text of a 503.
+    // Reasons why there is no leader. These texts also appear in 503 responses.
     NOT_FOUNDED(
             "not-founded",
-            "the cluster is not founded yet: {here} of {all} nodes are here, missing {missing}",
+            "the cluster is not founded yet: {here} of {all} nodes are up, and it is waiting for"
+                    + " {missing}",
             "集群尚未建立：{all} 个节点中已有 {here} 个，缺少 {missing}",
-            "start them; or remove them from the list on all nodes, or run `pharos cluster"
-                    + " form --without {entries}`",
+            "start the missing nodes. To found the cluster without them, remove them from the node"
+                    + " list on all nodes, or run `pharos cluster form --without {entries}`",
             "请启动它们；或从所有节点的列表中删除它们，或执行 `pharos cluster form --without {entries}`"),
     FOUNDING_BLOCKED(
             "not-founded",
-            "the cluster is not founded yet: {here} of {all} nodes are here, missing {missing}",
+            "the cluster is not founded yet: {here} of {all} nodes are up, and it is waiting for"
+                    + " {missing}",
             "集群尚未建立：{all} 个节点中已有 {here} 个，缺少 {missing}",
             "{remedies}",
             "{remedies}"),
@@ -223,37 +237,38 @@ public enum FindingKind {
             "not-founded",
             "the list may be incomplete: {reason}",
             "节点列表可能不完整：{reason}",
-            "wait until the name resolves to more addresses, or set pharos.cluster.size to"
-                    + " the number of nodes",
+            "wait until the DNS name resolves to more addresses, or set pharos.cluster.size to the"
+                    + " number of nodes",
             "请等待域名解析出更多地址，或将 pharos.cluster.size 设为节点数"),
     NAME_SETTLES(
             "not-founded",
-            "the name resolves to {addresses}, and all of these nodes are up; {founder}"
-                    + " founds the cluster once this has been stable for {seconds} s",
+            "the DNS name resolves to {addresses}, and all of these nodes are up. {founder} will"
+                    + " found the cluster once the addresses have been stable for {seconds} s",
             "域名解析为 {addresses}，这些节点均已启动；保持稳定 {seconds} 秒后由 {founder} 建立集群",
-            "wait for that",
+            "wait until the cluster is founded",
             "请等待"),
     LEADER_EXPECTED("no-leader", "{step}", "暂时没有领导者：{step}", "try again in a moment", "请稍后重试"),
-    NOT_TAKING_PART(
-            "no-leader", "{reason}", "本节点未参与集群：{reason}", "start this node again", "请重新启动本节点"),
+    NOT_TAKING_PART("no-leader", "{reason}", "本节点未参与集群：{reason}", "restart this node", "请重新启动本节点"),
     NOT_ADDED(
             "no-leader",
-            "this node waits to be added to the cluster {cluster}",
+            "this node is waiting to be added to the cluster {cluster}",
             "本节点正在等待加入集群 {cluster}",
-            "if no member lists it, add {address} to the list of one; else try again in a moment",
+            "if no member has this node in its node list, add {address} to the list of any member."
+                    + " Otherwise, try again in a moment",
             "如果没有成员的列表包含它，请将 {address} 加入任一成员的列表；否则请稍后重试"),
     NOBODY_ADDS(
             "no-leader",
-            "this node waits to be added to the cluster {cluster}, which has no leader",
+            "this node is waiting to be added to the cluster {cluster}, but that cluster has no"
+                    + " leader",
             "本节点正在等待加入集群 {cluster}，但该集群没有领导者",
-            "run `pharos doctor` on the member {member}: it shows what the cluster needs",
+            "run `pharos doctor` on the member {member} to see why the cluster has no leader",
             "请在成员 {member} 上执行 `pharos doctor`，查看集群缺少什么"),
     LEADER_UNREACHED(
             "no-leader",
-            "this node cannot reach the leader that others follow: {leader}; {count}",
+            "this node cannot reach the leader, although other nodes can: {leader}; {count}",
             "本节点无法连接其他节点所跟随的领导者：{leader}；{count}",
-            "ask another node, or try again in a moment; if it persists, repair the network"
-                    + " between the two",
+            "use another node, or try again in a moment. If the problem persists, repair the"
+                    + " network between this node and the leader",
             "请访问其他节点或稍后重试；如持续出现，请修复两者之间的网络"),
     NO_MAJORITY(
             "no-majority",
@@ -269,15 +284,16 @@ public enum FindingKind {
             "{remedies}"),
     MAJORITY_AWAY(
             "no-majority",
-            "this node reaches no majority of the members, and refuses writes that need one:"
-                    + " {missing}. Its data may be out of date, and persistent instances keep"
-                    + " their last known health",
+            "this node cannot reach a majority of the members, so it refuses durable writes:"
+                    + " {missing}. Its data may be out of date, and persistent instances keep their"
+                    + " last known health",
             "本节点拒绝需要过半数成员的写入：{missing}。其数据可能已过期，持久化实例保持最后已知的健康状态",
-            "start the missing nodes, or repair the network between them. If most are gone"
-                    + " for good, stop this node, and run `pharos backup last.backup` and"
-                    + " `pharos restore last.backup --force --keep-database`; put any new"
-                    + " addresses into the list on all nodes; start this node, and then the others"
-                    + " with empty data folders. Never start the lost machines with their old data",
+            "start the missing nodes, or repair the network between them. If most nodes are"
+                    + " permanently lost, rebuild the cluster from this node. (1) Stop this node."
+                    + " (2) Run `pharos backup last.backup` and `pharos restore last.backup --force"
+                    + " --keep-database`. (3) Put any new addresses into the node list on all"
+                    + " nodes. (4) Start this node, and then start the other nodes with empty data"
+                    + " folders. Never start the lost machines with their old data",
             "请启动缺失的节点，或修复节点间的网络。如果多数节点已永久丢失，请停止本节点，执行 `pharos backup last.backup` 和 `pharos"
                     + " restore last.backup --force --keep-database`；如有新地址，先写入所有节点的列表；"
                     + "再启动本节点，然后用空的数据目录启动其他节点。切勿再用旧数据启动已丢失的机器"),
@@ -285,156 +301,162 @@ public enum FindingKind {
             "majority-wiped",
             "{missing}; {count}",
             "多数成员的数据已丢失：{missing}；{count}",
-            "restore the data folders of these nodes, and restart them. If these are lost,"
-                    + " stop all nodes, run `pharos backup last.backup` and `pharos restore"
-                    + " last.backup"
-                    + " --force --keep-database` on this one, empty the data folders of the"
-                    + " others, and"
-                    + " start all",
+            "restore the data folders of these nodes, and restart them. If the folders are lost,"
+                    + " rebuild the cluster from this node. (1) Stop all nodes. (2) On this node,"
+                    + " run `pharos backup last.backup` and `pharos restore last.backup --force"
+                    + " --keep-database`. (3) Empty the data folders of the other nodes. (4) Start"
+                    + " all nodes",
             "请恢复这些节点的数据目录并重启。如果已无法恢复，请停止所有节点，在本节点执行 `pharos backup last.backup` 和 `pharos"
                     + " restore last.backup --force --keep-database`，清空其他节点的数据目录，然后全部启动"),
 
-    // The ports of a node, from a client's side.
+    // Problems that clients have with the ports of a node.
     HTTP_UNREACHABLE(
             "http-unreachable",
             "no node answers over HTTP at {place}: {reason}",
             "{place} 上没有节点通过 HTTP 应答：{reason}",
-            "check the address, start the node, or open this port in the firewalls and"
-                    + " proxies on the way",
+            "check the address, start the node, or open this port in any firewall or proxy in front"
+                    + " of the node",
             "请检查地址、启动节点，或在途经的防火墙和代理上开放此端口"),
     HTTP_BROKEN(
             "http-unreachable",
-            "{place} accepts connections, but gives no answer over HTTP: {reason}",
+            "{place} accepts connections, but does not answer HTTP requests: {reason}",
             "{place} 接受连接，但没有通过 HTTP 应答：{reason}",
-            "if the node uses TLS, put https:// before the address, with --cacert FILE, and"
-                    + " with --cert FILE and --key FILE if it requires a certificate; else check"
-                    + " that this is the HTTP port of a running node",
+            "if the node uses TLS, put https:// before the address and pass --cacert FILE. If it"
+                    + " also requires a client certificate, pass --cert FILE and --key FILE. If it"
+                    + " does not use TLS, check that this is the HTTP port of a running node",
             "如果节点使用 TLS，请在地址前加上 https:// 并提供 --cacert FILE，节点要求客户端证书时再提供 --cert FILE 和"
                     + " --key FILE；否则请确认这是运行中节点的 HTTP 端口"),
     GRPC_UNREACHABLE(
             "grpc-unreachable",
-            "no node answers over gRPC at {place}, which clients 2.x and 3.x need: {reason}",
+            "no node answers over gRPC at {place}, and 2.x and 3.x clients need this port:"
+                    + " {reason}",
             "{place} 上没有节点通过 gRPC 应答，而 2.x 和 3.x 客户端需要此端口：{reason}",
-            "open this port beside the HTTP port in firewalls and containers, and let proxies"
-                    + " pass it on as TCP (deploy/nginx.conf)",
+            "open this port in firewalls and containers, in addition to the HTTP port. Configure"
+                    + " proxies to forward it as plain TCP (see deploy/nginx.conf)",
             "请在防火墙和容器中与 HTTP 端口一起开放此端口，并让代理以 TCP 方式转发（deploy/nginx.conf）"),
     MEMBER_GRPC_UNREACHABLE(
             "member-grpc-unreachable",
             "the gRPC port {port} of {place} cannot be reached from {members}. Clients of Nacos"
                     + " 2 and 3 need that port",
             "从 {members} 无法连接 {place} 的 gRPC 端口 {port}。Nacos 2 和 3 的客户端需要该端口",
-            "open port {port} in the firewall of {place}, or publish it from its container, for"
-                    + " clients and for the other members",
+            "open port {port} in the firewall of {place}, or publish the port from its container."
+                    + " Both clients and the other members must be able to reach it",
             "请在 {place} 的防火墙中对客户端和其他成员开放端口 {port}，或从其容器中发布该端口"),
 
-    // Security.
+    // Security problems.
     CERTIFICATE_NOT_YET_VALID(
             "certificate-expires",
             "the certificate is not valid before {time}",
             "证书在 {time} 之前尚未生效",
-            "replace the file with a new certificate; a restart is not necessary",
+            "replace the file with a new certificate. No restart is needed",
             "请用新证书替换该文件，无需重启"),
     CERTIFICATE_EXPIRES(
             "certificate-expires",
             "the certificate expires on {day}",
             "证书将于 {day} 过期",
-            "replace the file with a new certificate; a restart is not necessary",
+            "replace the file with a new certificate. No restart is needed",
             "请用新证书替换该文件，无需重启"),
     CERTIFICATE_EXPIRED(
             "certificate-expires",
-            "the certificate has expired at {time}, so clients refuse it",
+            "the certificate expired at {time}, so clients reject it",
             "证书已于 {time} 过期，客户端会拒绝它",
-            "replace the file with a new certificate; a restart is not necessary",
+            "replace the file with a new certificate. No restart is needed",
             "请用新证书替换该文件，无需重启"),
     CERTIFICATE_UNUSABLE(
             "certificate-unusable",
             "{reason}",
             "证书无法使用：{reason}",
-            "correct the file: the node reads it again at once, and uses the former"
-                    + " certificate until then",
+            "correct the file. The node reloads it immediately, and uses the previous certificate"
+                    + " until then",
             "请修正该文件：节点会立即重新读取，在此之前继续使用原证书"),
     PLAIN_TEXT_ACCEPTED(
             "plain-text-accepted",
-            "TLS is on, but connections without it are accepted too",
+            "TLS is on, but unencrypted connections are still accepted",
             "已启用 TLS，但仍接受明文连接",
-            "once all use TLS, set {key}=false",
+            "once all connections use TLS, set {key}=false",
             "待全部改用 TLS 后，请设置 {key}=false"),
     PLAIN_TEXT_WITHOUT_CERTIFICATE(
             "plain-text-accepted",
-            "TLS is on, but connections without it are accepted too, and need no certificate",
+            "TLS is on, but unencrypted connections are still accepted, and they need no client"
+                    + " certificate",
             "已启用 TLS，但仍接受明文连接，且这些连接无需证书",
-            "once all use TLS, set {key}=false",
+            "once all connections use TLS, set {key}=false",
             "待全部改用 TLS 后，请设置 {key}=false"),
     PEER_PORT_OPEN(
             "peer-port-open",
-            "the port for other nodes has no secret: any process on this machine or at a"
-                    + " listed address is accepted as a node",
+            "the peer port has no secret, so any process on this machine or at a listed address is"
+                    + " accepted as a node",
             "节点间通信端口未设置密钥：本机或列表中地址上的任何进程都会被当作节点接受",
-            "set the same secret on all nodes, with the key pharos.cluster.secret or the line"
-                    + " that pharos cluster token prints, and restart them",
+            "set the same pharos.cluster.secret on all nodes, and restart them. You can use the"
+                    + " line that pharos cluster token prints",
             "请在所有节点上设置相同的密钥（pharos.cluster.secret，或 pharos cluster token 输出的那一行）并重启"),
     DEFAULT_PASSWORD(
             "default-password",
-            "in the database, this account has the password that every Nacos had at first, so"
-                    + " it was not taken over",
+            "this account was not imported from the database, because it still has the default"
+                    + " password of Nacos",
             "数据库中的此账号仍在使用 Nacos 的默认密码，因此未被接管",
-            "`{command}` sets a new password, here and in the database",
+            "run `{command}` to set a new password, both in Pharos and in the database",
             "执行 `{command}` 可同时在此处和数据库中设置新密码"),
     NO_ADMINISTRATOR(
             "no-administrator",
-            "no user has the role ROLE_ADMIN; the user nacos keeps its password and its rights",
+            "no user has the role ROLE_ADMIN. The existing user nacos keeps its password and its"
+                    + " permissions",
             "没有用户拥有 ROLE_ADMIN 角色；用户 nacos 的密码和权限保持不变",
-            "`pharos user add {name} --admin` creates an administrator",
+            "run `pharos user add {name} --admin` to create an administrator",
             "执行 `pharos user add {name} --admin` 可创建管理员"),
     LDAP_UNAVAILABLE(
             "ldap-unavailable",
-            "the last login at this LDAP server has failed: {cause}",
+            "the last login through this LDAP server failed: {cause}",
             "最近一次通过此 LDAP 服务器的登录失败：{cause}",
-            "check the server, its certificate and the settings nacos.core.auth.ldap.*; the next"
-                    + " login that it answers ends this finding",
+            "check the server, its certificate and the settings nacos.core.auth.ldap.*. This"
+                    + " finding disappears as soon as the server answers a login again",
             "请检查该服务器、其证书以及 nacos.core.auth.ldap.* 配置；它再次响应登录后此提示即消失"),
     LDAP_IN_CLEAR(
             "ldap-in-clear",
-            "passwords go to this LDAP server without encryption",
+            "passwords are sent to this LDAP server without encryption",
             "密码以明文发送到此 LDAP 服务器",
             "use ldaps://, or set pharos.auth.ldap.start-tls=true",
             "请改用 ldaps://，或设置 pharos.auth.ldap.start-tls=true"),
     LDAP_GROUP_MISSING(
             "ldap-group-missing",
-            "the LDAP directory does not show this group, which is to give the role {role}",
+            "this group is configured to grant the role {role}, but was not found in the LDAP"
+                    + " directory",
             "LDAP 目录中找不到用于授予角色 {role} 的此组",
-            "correct pharos.auth.ldap.roles, or let the account that searches read the group",
+            "correct pharos.auth.ldap.roles, or allow the LDAP search account to read the group",
             "请更正 pharos.auth.ldap.roles，或允许用于搜索的账号读取该组"),
     CIPHER_IN_CLEAR(
             "cipher-in-clear",
-            "configurations named cipher-* are stored in clear: {count}",
+            "some configurations named cipher-* are stored unencrypted ({count} in total)",
             "名为 cipher-* 的配置以明文存储：{count}",
-            "give the nodes a key, and run `pharos encryption start`; or publish them from a"
-                    + " client with an encryption plugin, which leaves their history in clear",
+            "give the nodes an encryption key, and run `pharos encryption start`. You can also"
+                    + " publish these configurations from a client with an encryption plugin, but"
+                    + " their history then stays unencrypted",
             "请为节点配置密钥并执行 `pharos encryption start`；也可用带加密插件的客户端发布，但历史版本仍为明文"),
     CIPHER_UNREADABLE(
             "cipher-unreadable",
-            "this node cannot decrypt configurations, and answers 503 for them: {count}",
+            "this node cannot decrypt some configurations ({count} in total), and answers requests"
+                    + " for them with status 503",
             "本节点无法解密部分配置，读取时返回 503：{count}",
-            "the answer names the key; add it to the file of pharos.encryption.key-file. If"
-                    + " it says that the text is damaged, publish the configuration again,"
-                    + " with curl"
-                    + " or a client",
+            "the 503 response names the missing key. Add that key to the file set in"
+                    + " pharos.encryption.key-file. If the response says that the text is damaged,"
+                    + " publish the configuration again with curl or a client",
             "响应中会给出所需的密钥；请将其加入 pharos.encryption.key-file 指定的文件。若提示密文已损坏，请用 curl 或客户端重新发布该配置"),
     KEY_MISSING(
             "key-missing",
-            "this node lacks the key {key}, so it cannot publish configurations named cipher-*",
+            "this node does not have the key {key}, so it cannot publish configurations named"
+                    + " cipher-*",
             "本节点缺少密钥 {key}，无法发布名为 cipher-* 的配置",
-            "copy the key file of another node, and name it in {place}",
+            "copy the key file from another node, and set {place} to its path",
             "请复制其他节点的密钥文件，并在 {place} 中指定"),
     KEY_FILE_UNUSABLE(
             "key-file-unusable",
             "the key file cannot be used: {reason}",
             "密钥文件无法使用：{reason}",
-            "mend the file of {place}; keys that the node has read stay in use until it stops",
+            "fix the file set in {place}. Keys that the node has already loaded stay in use until"
+                    + " it stops",
             "请修复 {place} 指定的文件；已读取的密钥在节点停止前仍可使用"),
 
-    // Gray releases and the safeguards of namespaces.
+    // Problems with gray releases and with the safeguards of namespaces.
     GRAY_OF_REMOVED(
             "gray-left-over",
             "clients still get a gray release of {name}, although the configuration has"
@@ -456,33 +478,33 @@ public enum FindingKind {
                     + " 可列出命名空间中的所有灰度发布"),
     PROTECTION_LOST(
             "protection-lost",
-            "the database records that the namespace {place} is protected, but the cluster does"
-                    + " not. The data folders were lost, or an older backup or dump was restored."
-                    + " The namespace stays protected, and no role is exempt",
+            "the database says that the namespace {place} is protected, but the cluster has no"
+                    + " record of this. Either the data folders were lost, or an older backup or"
+                    + " dump was restored. The namespace stays protected, and no role is exempt",
             "数据库记录命名空间 {place} 受保护，但集群中没有该记录。原因是数据目录丢失，或恢复了较旧的备份或转储。该命名空间继续受保护，且没有豁免角色",
-            "run `pharos namespace protect {place}` with its exempt roles, or `pharos namespace"
-                    + " unprotect {place}`",
+            "to keep the protection, run `pharos namespace protect {place}` with the exempt roles"
+                    + " that you want. To remove it, run `pharos namespace unprotect {place}`",
             "请执行 `pharos namespace protect {place}` 并指定豁免角色，或执行 `pharos namespace unprotect"
                     + " {place}`"),
     SYNTAX_CHECK_LOST(
             "syntax-check-lost",
-            "the database records that the namespace {place} checks the syntax, but the cluster"
-                    + " does not. The data folders were lost, or an older backup or dump was"
-                    + " restored. The check stays on",
+            "the database says that the syntax check is on for the namespace {place}, but the"
+                    + " cluster has no record of this. Either the data folders were lost, or an"
+                    + " older backup or dump was restored. The check stays on",
             "数据库记录命名空间 {place} 启用了语法检查，但集群中没有该记录。原因是数据目录丢失，或恢复了较旧的备份或转储。语法检查继续生效",
-            "confirm the check with `pharos namespace check-syntax {place}`, or add --off to end"
-                    + " it",
+            "to keep the check, run `pharos namespace check-syntax {place}`. To turn it off, add"
+                    + " --off to that command",
             "请执行 `pharos namespace check-syntax {place}` 确认，或加上 --off 关闭"),
     SAFEGUARD_NOT_STORED(
             "safeguard-not-stored",
-            "the protections and syntax checks of namespaces cannot be copied into the database, so"
-                    + " they would be lost with the data folders: {reason}",
+            "the protections and syntax checks of namespaces cannot be copied into the database:"
+                    + " {reason}. If the data folders are lost, these safeguards are lost too",
             "命名空间的保护和语法检查无法复制到数据库，数据目录丢失时它们也会丢失：{reason}",
-            "let the account of the database create, read and write the table pharos_safeguard;"
-                    + " docs/mysql.md has the statement that creates it",
+            "allow the database account to create, read and write the table pharos_safeguard. The"
+                    + " statement that creates the table is in docs/mysql.md",
             "请允许数据库账号创建和读写 pharos_safeguard 表；建表语句见 docs/mysql.md"),
 
-    // The database.
+    // Problems with the database.
     STORE_NOT_SHARED(
             "store-differs",
             "node {place} is configured for {own}, but the cluster keeps its configurations in"
@@ -498,292 +520,305 @@ public enum FindingKind {
             "{place} serves configurations from {theirs}, and {node} serves them from {ours}."
                     + " Clients get different answers from the two nodes",
             "{place} 的配置来自{theirs}，而 {node} 的配置来自{ours}。客户端从这两个节点得到的结果不同",
-            "give all members the same database settings, and restart the ones that you changed",
+            "give all members the same database settings, and restart the members that you changed",
             "请为所有成员设置相同的数据库配置，并重启修改过的成员"),
     STORE_MOVE_UNFINISHED(
             "store-move-unfinished",
-            "the cluster is moving into a database, and these members still use the data folder:"
-                    + " {nodes}. The two groups do not see each other's changes",
+            "the cluster is migrating to a database, but these members still use the data folder:"
+                    + " {nodes}. They do not see the changes of the migrated members, and the"
+                    + " migrated members do not see theirs",
             "集群正在迁入数据库，以下成员仍在使用数据目录：{nodes}。两组节点看不到对方的修改",
             "add the database to the settings of these members, and restart them one by one",
             "请在这些成员的设置中加入数据库，并逐个重启"),
     STORE_NOT_SWITCHED(
             "store-not-used",
-            "it names a database, but this node has run on its data folder, and stays there",
+            "{place} names a database, but this node has used its data folder so far, and continues"
+                    + " to use it",
             "{place} 指定了数据库，但本节点一直使用数据目录，并将继续使用",
-            "set SPRING_DATASOURCE_PLATFORM=mysql on each node to switch, or"
-                    + " EMBEDDED_STORAGE=embedded to stay (docs/mysql.md)",
+            "to switch to the database, set SPRING_DATASOURCE_PLATFORM=mysql on each node. To keep"
+                    + " using the data folder, set EMBEDDED_STORAGE=embedded (see docs/mysql.md)",
             "如需切换，请在每个节点设置 SPRING_DATASOURCE_PLATFORM=mysql；如需保持，请设置 EMBEDDED_STORAGE=embedded"),
     STORE_UNUSABLE(
             "store-not-used",
-            "{reason}; this node serves the configurations of its data folder",
+            "{reason}. This node serves the configurations in its data folder instead",
             "设置中指定的存储无法使用（{reason}）；本节点提供数据目录中的配置",
-            "correct the settings: a node with an empty data folder does not start with them",
+            "correct the database settings. A node with an empty data folder will not start with"
+                    + " these settings",
             "请修正设置：数据目录为空的节点无法用这些设置启动"),
     STORE_REFUSED(
             "store-not-used",
-            "{reason}; without its store this node would tell clients that their configurations"
-                    + " are gone",
+            "{reason}. Without its configuration store, this node would tell clients that their"
+                    + " configurations do not exist",
             "设置中指定的存储无法使用（{reason}）；没有存储，本节点会告诉客户端其配置已不存在",
-            "correct the settings: with them a node starts only if its data folder has"
-                    + " configurations of its own",
+            "correct the database settings. With these settings, a node starts only if its data"
+                    + " folder already contains configurations",
             "请修正设置：只有数据目录中有自己的配置时，节点才能用这些设置启动"),
     DATABASE_DENIED(
             "database-denied",
             "{reason}",
             "数据库拒绝了该账号：{reason}",
-            "correct db.user and db.password, and restart this node; or give that account its"
-                    + " rights on the database of db.url.0",
+            "correct db.user and db.password, and restart this node. Or grant that account access"
+                    + " to the database in db.url.0",
             "请修正 db.user 和 db.password 并重启本节点；或为该账号授予 db.url.0 所指数据库的权限"),
     DATABASE_UNREACHABLE(
             "database-unreachable",
             "{reason}",
             "数据库没有及时应答：{reason}",
-            "start the database, or see what slows it or the network, and the node goes on by"
-                    + " itself; if db.url.0 is wrong, correct it and restart this node",
+            "start the database, or find out why the database or the network is slow. The node then"
+                    + " recovers automatically. If db.url.0 is wrong, correct it and restart this"
+                    + " node",
             "请启动数据库，或检查数据库和网络为何缓慢，之后节点会自动恢复；如果 db.url.0 有误，请修正后重启本节点"),
     DATABASE_UNUSABLE(
             "database-unusable",
             "{reason}",
             "数据库无法写入：{reason}",
-            "repair that in the database, and the node goes on by itself; if db.url.0 names a"
-                    + " replica or the wrong database, correct it and restart this node",
+            "fix the problem in the database. The node then recovers automatically. If db.url.0"
+                    + " points to a replica or to the wrong database, correct it and restart this"
+                    + " node",
             "请在数据库中排除该问题，之后节点会自动恢复；如果 db.url.0 指向从库或错误的库，请修正后重启本节点"),
     DATABASE_REPLACED(
             "database-replaced",
-            "the database is not followed: it was made anew or is another one, as its table"
-                    + " pharos_state shows; this node serves its copy ({count}"
-                    + " configurations, revision"
-                    + " {revision}) and refuses changes of configurations",
+            "this node has stopped syncing with the database, because the table pharos_state shows"
+                    + " that the database was recreated or replaced. The node serves its own copy"
+                    + " ({count} configurations, revision {revision}) and refuses changes of"
+                    + " configurations",
             "已停止跟随数据库：从 pharos_state 表看，它已被重建或换成了另一个库；本节点继续提供自己的副本（{count} 个配置，修订号"
                     + " {revision}），并拒绝修改配置",
-            "if a dump is being loaded, wait for its end; otherwise `pharos database"
-                    + " write-back{options}` writes this node's copy into the database"
-                    + " (choose the node"
-                    + " with the highest revision), and `pharos database"
-                    + " accept-loss{options}` serves"
-                    + " what the database has",
+            "if a dump is being loaded, wait until it has finished. To keep this node's copy, run"
+                    + " `pharos database write-back{options}` on the node with the highest"
+                    + " revision. To use the contents of the database instead, run `pharos database"
+                    + " accept-loss{options}`",
             "如果正在导入转储文件，请等待其结束；否则可用 `pharos database write-back{options}`"
                     + " 将本节点的副本写回数据库（请选修订号最高的节点），或用 `pharos database accept-loss{options}`"
                     + " 改以数据库中的内容为准"),
     REMOVALS_HELD(
             "removals-held",
-            "the database is not followed: {removed} configurations have disappeared from its"
-                    + " tables at once; this node serves its copy ({count} configurations, revision"
-                    + " {revision}) and refuses changes of configurations",
+            "this node has stopped syncing with the database, because {removed} configurations"
+                    + " disappeared from the tables at the same time. The node serves its own copy"
+                    + " ({count} configurations, revision {revision}) and refuses changes of"
+                    + " configurations",
             "已停止跟随数据库：其表中一次性消失了 {removed} 个配置；本节点继续提供自己的副本（{count} 个配置，修订号 {revision}），并拒绝修改配置",
-            "if a dump is being loaded, wait for its end; otherwise `pharos database"
-                    + " write-back{options}` writes this node's copy into the database"
-                    + " (choose the node"
-                    + " with the highest revision), and `pharos database"
-                    + " accept-loss{options}` serves"
-                    + " what the database has",
+            "if a dump is being loaded, wait until it has finished. To keep this node's copy, run"
+                    + " `pharos database write-back{options}` on the node with the highest"
+                    + " revision. To use the contents of the database instead, run `pharos database"
+                    + " accept-loss{options}`",
             "如果正在导入转储文件，请等待其结束；否则可用 `pharos database write-back{options}`"
                     + " 将本节点的副本写回数据库（请选修订号最高的节点），或用 `pharos database accept-loss{options}`"
                     + " 改以数据库中的内容为准"),
     CHANGES_LOST(
             "changes-lost",
-            "the database has gone back in time, with its accounts, and no longer has these"
-                    + " changes (a replica that was behind became the master, or an older dump was"
-                    + " restored)",
+            "the database has reverted to an earlier state and lost these changes. Its accounts"
+                    + " have reverted too. Either a lagging replica became the primary, or an older"
+                    + " dump was restored",
             "数据库连同其中的账号回退到了较早的状态，丢失了这些修改（落后的从库成了主库，或恢复了较旧的转储）",
-            "the lost versions are in the folder set-aside of the data folder. Import each zip file"
-                    + " with `pharos config import FILE --namespace ID --policy overwrite --apply"
-                    + " --force`; its name begins with the ID. Create a lost namespace first. In"
-                    + " a protected namespace, use --request NOTE instead of --apply. The"
-                    + " subfolder gray has gray releases, to publish again by hand. Removed users"
-                    + " and old passwords may be valid again, so check `pharos user list`. This"
-                    + " finding ends after a day",
+            "the lost versions are saved in the folder set-aside inside the data folder. Import"
+                    + " each zip file with `pharos config import FILE --namespace ID --policy"
+                    + " overwrite --apply --force`. Each file name begins with the namespace ID. If"
+                    + " a namespace was lost, create it first. In a protected namespace, use"
+                    + " --request NOTE instead of --apply. The subfolder gray contains gray"
+                    + " releases, which you must publish again manually. Removed users and old"
+                    + " passwords may be valid again, so check `pharos user list`. This finding"
+                    + " disappears after a day",
             "丢失的版本保存在数据目录的 set-aside 中。请用 `pharos config import FILE --namespace ID --policy"
                     + " overwrite --apply --force` 导入每个 zip 文件，文件名以 ID 开头。"
                     + "如果命名空间已丢失，请先创建。对于受保护的命名空间，请用 --request NOTE 代替 --apply。子目录 gray"
                     + " 中是灰度版本，需要手动重新发布。已删除的用户和旧密码可能重新生效，请检查 `pharos user list`。此提示一天后消失"),
     VERSIONS_DROPPED(
             "changes-lost",
-            "after an operator's decision, the database lacks versions of {count}"
-                    + " configurations that this node served",
+            "an operator's decision has discarded versions of {count} configurations. This node"
+                    + " served these versions, but the database does not have them",
             "按运维人员的决定，数据库中已没有本节点提供过的 {count} 个配置的版本",
-            "these versions are in the folder set-aside of the data folder. Import each zip file"
-                    + " with `pharos config import FILE --namespace ID --policy overwrite --apply"
-                    + " --force`; its name begins with the ID. Create a lost namespace first. In a"
-                    + " protected namespace, use --request NOTE instead of --apply. The subfolder"
-                    + " gray has gray releases, to publish again by hand. This finding ends after a"
-                    + " day",
+            "these versions are saved in the folder set-aside inside the data folder. Import each"
+                    + " zip file with `pharos config import FILE --namespace ID --policy overwrite"
+                    + " --apply --force`. Each file name begins with the namespace ID. If a"
+                    + " namespace was lost, create it first. In a protected namespace, use"
+                    + " --request NOTE instead of --apply. The subfolder gray contains gray"
+                    + " releases, which you must publish again manually. This finding disappears"
+                    + " after a day",
             "这些版本保存在数据目录的 set-aside 中。请用 `pharos config import FILE --namespace ID --policy"
                     + " overwrite --apply --force` 导入每个 zip 文件，文件名以 ID 开头。"
                     + "如果命名空间已丢失，请先创建。对于受保护的命名空间，请用 --request NOTE 代替 --apply。子目录 gray"
                     + " 中是灰度版本，需要手动重新发布。此提示一天后消失"),
 
-    // The node and its machine.
+    // Problems with the node and its machine.
     SETTING_UNKNOWN(
             "setting-unknown",
-            "{place} looks like a setting of the database or of logins, but Pharos does not know"
-                    + " it, so it has no effect",
+            "{place} looks like a database or login setting, but Pharos does not recognize it, so"
+                    + " it has no effect",
             "{place} 看起来是数据库或登录的设置，但 Pharos 不认识它，因此它不起作用",
-            "correct its name or remove it, and restart this node; docs/settings.md lists all"
-                    + " settings",
+            "correct the name of the setting or remove the setting, and restart this node. All"
+                    + " settings are listed in docs/settings.md",
             "请修正其名称或将其删除，然后重启本节点；docs/settings.md 列出了所有设置"),
     SETTING_DIFFERS(
             "setting-differs",
-            "{place} must be equal on all members, but it has {values}",
+            "{place} must be the same on all members, but it is {values}",
             "{place} 必须在所有成员上一致，但目前：{values}",
-            "set the same value on all members, and restart the ones that you changed",
+            "set the same value on all members, and restart the members that you changed",
             "请在所有成员上设置相同的值，并重启修改过的成员"),
     SECURITY_DIFFERS(
             "security-differs",
             "the setting {place} differs between the members: it is {values}. One member may"
                     + " allow what the other members refuse",
             "{place} 不一致：{values}。某个成员可能允许其他成员拒绝的访问",
-            "set the same value on all members now, and restart the ones that you changed",
+            "set the same value on all members now, and restart the members that you changed",
             "请立即在所有成员上设置相同的值，并重启修改过的成员"),
     SETTINGS_UNUSABLE(
             "settings-unusable",
             "{reason}",
             "设置无法使用：{reason}",
-            "correct the setting; if the node is started with options, give `pharos doctor`"
-                    + " the same ones",
+            "correct the setting. If you start the node with options, pass the same options to"
+                    + " `pharos doctor`",
             "请修正该设置；如果启动节点时带有选项，请为 `pharos doctor` 提供相同的选项"),
     PORT_TAKEN(
             "port-taken",
             "port {port} is taken by {owner}",
             "端口 {port} 已被{owner}占用",
-            "end that program, or choose another port with {key}",
+            "stop that program, or choose another port with {key}",
             "请结束该程序，或改用其他端口：{key}"),
     FOLDER_LOCKED(
             "folder-locked",
-            "a node already runs on the data folder {place}: {owner}",
+            "another node is already running on the data folder {place}: {owner}",
             "数据目录 {place} 上已有节点在运行：{owner}",
-            "stop it, or give this one another folder with --data, or with --home of startup.sh",
+            "stop the other node, or give this node a different folder with --data (or with --home"
+                    + " if you use startup.sh)",
             "请停止它，或通过 --data（或 startup.sh 的 --home）为本节点指定其他目录"),
     NODE_SILENT(
             "folder-locked",
-            "a process holds the data folder {place}, and does not answer as a node: {owner}",
+            "a process has locked the data folder {place}, but does not respond like a node:"
+                    + " {owner}",
             "有进程占用着数据目录 {place}，但没有作为节点应答：{owner}",
-            "wait if it is starting, or is a backup or a restore; else end that process, and"
-                    + " start the node again",
+            "wait if that process is a node that is starting, a backup or a restore. Otherwise,"
+                    + " stop the process and start the node again",
             "如果它正在启动、备份或恢复，请等待；否则请结束该进程并重新启动节点"),
     FOLDER_NOT_WRITABLE(
             "folder-not-writable",
-            "the data folder {place} cannot be written: {reason}",
+            "the data folder {place} is not writable: {reason}",
             "数据目录 {place} 无法写入：{reason}",
-            "make it a folder that this user can write to; or select another with --data, or"
-                    + " with --home of startup.sh",
+            "give this user write access to the folder, or choose another folder with --data (or"
+                    + " with --home if you use startup.sh)",
             "请让当前用户可以写入该目录；或通过 --data（或 startup.sh 的 --home）选择其他目录"),
     RESTORE_UNFINISHED(
             "restore-unfinished",
             "a restore into {place} did not finish",
             "向 {place} 的恢复没有完成",
-            "repeat it, with --force",
+            "run the restore again with --force",
             "请加上 --force 重新恢复"),
     FOLDER_DAMAGED(
             "folder-damaged",
             "{reason}",
             "数据目录已损坏：{reason}",
-            "put the data folder back from a backup, or empty it",
+            "restore the data folder from a backup, or empty it",
             "请从备份恢复数据目录，或将其清空"),
     DISK_NEARLY_FULL(
             "disk-nearly-full",
-            "the disk of {place} has less than {size} MB left; when it is full, writes that the"
-                    + " data folder stores are refused",
+            "the disk of {place} has less than {size} MB free. When it is full, the node refuses"
+                    + " writes to its data folder",
             "{place} 所在磁盘的剩余空间不足 {size} MB；写满后将拒绝需存入数据目录的写入",
-            "make room on that disk, but remove no file of the data folder",
+            "free up space on that disk, but do not delete any file in the data folder",
             "请清理该磁盘，但不要删除数据目录中的文件"),
     DISK_FULL(
             "disk-full",
-            "the disk of {place} is full, so writes that the data folder stores are refused",
+            "the disk of {place} is full, so the node refuses writes to its data folder",
             "{place} 所在磁盘已满，需存入数据目录的写入被拒绝",
-            "make room on that disk, but remove no file of the data folder; a running node then"
-                    + " goes on by itself, and a stopped one can be started",
+            "free up space on that disk, but do not delete any file in the data folder. A running"
+                    + " node then recovers automatically, and a stopped node can be started again",
             "请清理该磁盘，但不要删除数据目录中的文件；之后运行中的节点会自动恢复，已停止的节点可以启动"),
     DISK_SLOW(
             "disk-slow",
-            "the disk is very slow: a write of the log took {millis} ms or more",
+            "the disk is very slow: a write to the Raft log took {millis} ms or more",
             "磁盘非常慢：一次 Raft 日志写入耗时至少 {millis} 毫秒",
-            "find out what else uses the disk, or move the data folder to a faster one",
+            "find out what else is using the disk, or move the data folder to a faster disk",
             "请检查还有什么在使用该磁盘，或将数据目录移到更快的磁盘"),
     DISK_FAILED(
             "disk-failed",
-            "the log cannot be written: {reason}",
+            "the Raft log cannot be written: {reason}",
             "Raft 日志无法写入：{reason}",
-            "repair the disk of the data folder, then start this node again",
+            "repair the disk that holds the data folder, and then restart this node",
             "请修复数据目录所在的磁盘，然后重启本节点"),
     WRITES_REFUSED(
             "writes-refused",
             "{reason}",
             "本节点拒绝持久化写入：{reason}",
-            "remove that cause; the log of the node has the details",
+            "fix the cause shown here. The node's log file has the details",
             "请排除上述原因；详情见节点的日志"),
     NODE_DEGRADED(
             "node-degraded",
             "{reason}",
             "本节点暂时未提供全部功能：{reason}",
-            "a node that starts or catches up ends this by itself: run `pharos doctor` again in a"
-                    + " moment; if it lasts, the log of the node has the details",
+            "a node that is starting or catching up recovers automatically, so run `pharos doctor`"
+                    + " again in a moment. If the problem persists, see the node's log file for"
+                    + " details",
             "正在启动或追赶数据的节点会自动恢复：请稍后再次执行 `pharos doctor`；如持续出现，详情见节点的日志"),
     NODE_NOT_READY(
             "node-not-ready",
-            "this node sends its clients to other nodes: {reason}",
+            "this node is not ready, and sends its clients to other nodes: {reason}",
             "本节点正在将客户端转到其他节点：{reason}",
-            "remove that cause; the node then is ready again by itself",
+            "fix the cause shown here. The node then becomes ready automatically",
             "请排除上述原因，之后节点会自动恢复就绪"),
     HEAP_TOO_SMALL(
             "too-little-memory",
             "too little memory: the maximum heap is {heap} MB",
             "内存不足：最大堆只有 {heap} MB",
-            "give it at least {least} MB, with JVM_XMX, or -Xmx in JAVA_OPT",
+            "increase the heap to at least {least} MB with JVM_XMX, or with -Xmx in JAVA_OPT",
             "请通过 JVM_XMX 或 JAVA_OPT 中的 -Xmx 将其设为至少 {least} MB"),
     HEAP_TOO_LARGE(
             "too-little-memory",
-            "too little memory: this machine or container has {limit} MB, and the heap may"
-                    + " take {heap} MB of it",
+            "too little memory: this machine or container has {limit} MB, and the heap alone may"
+                    + " use {heap} MB",
             "内存不足：本机或容器共有 {limit} MB，而堆最多可占用 {heap} MB",
-            "add memory, or lower JVM_XMX, so that {rest} MB remain besides the heap",
+            "add memory or lower JVM_XMX, so that {rest} MB remain outside the heap",
             "请增加内存或调低 JVM_XMX，使堆以外至少剩余 {rest} MB"),
     FEW_OPEN_FILES(
             "too-few-open-files",
-            "this process may open {count} files and connections, and each client takes one",
+            "this process can open only {count} files and connections, and each client needs one"
+                    + " connection",
             "本进程最多可打开 {count} 个文件和连接，而每个客户端需要一个",
-            "allow at least {least}: as root, run `ulimit -n 65536` before the start, or set"
-                    + " LimitNOFILE of systemd",
+            "raise the limit to at least {least}. Run `ulimit -n 65536` as root before you start"
+                    + " the node, or set LimitNOFILE in the systemd unit",
             "请至少允许 {least} 个：以 root 身份在启动前执行 `ulimit -n 65536`，或设置 systemd 的 LimitNOFILE"),
     MEMORY_NEARLY_FULL(
             "memory-nearly-full",
-            "more than {percent} % of the {size} for them are in use ({key}); changes that do"
-                    + " not fit will be refused",
+            "{place} use more than {percent} % of their memory limit of {size} ({key}). Changes"
+                    + " that exceed the limit will be refused",
             "内存即将用尽：{size} 的份额已使用超过 {percent} %（{key}）；放不下的修改将被拒绝",
-            "remove some, or give the node a larger heap (JVM_XMX); in a cluster, each node:"
-                    + " the smallest one counts",
+            "remove data that you no longer need, or give the node a larger heap (JVM_XMX). In a"
+                    + " cluster, increase the heap on every node, because the smallest heap sets"
+                    + " the limit",
             "请删除一部分，或加大节点的堆（JVM_XMX）；集群中每个节点都要加大，以最小的为准"),
     CLIENT_OVER_SHARE(
             "client-over-share",
-            "it uses its share of the memory for {kind}, {size} ({key}), and gets no more"
-                    + " while more than {percent} % are in use",
+            "this client has used up its share of the memory for {kind}, which is {size} ({key})."
+                    + " It cannot register more while over {percent} % of that memory is in use",
             "该客户端已用完其用于 {kind} 的内存份额 {size}（{key}）；总用量超过 {percent} % 期间不再为其分配",
-            "see what it registers, or give the node a larger heap",
+            "check what the client registers, or give the node a larger heap",
             "请检查它注册了什么，或加大节点的堆"),
     DNS_NAME_AMBIGUOUS(
             "dns-name-ambiguous",
-            "DNS answers SERVFAIL for {place}: the services {one} and {other} differ only in case",
+            "DNS answers SERVFAIL for {place}, because the service names {one} and {other} differ"
+                    + " only in upper and lower case",
             "DNS 对 {place} 返回 SERVFAIL：服务 {one} 与 {other} 仅大小写不同",
-            "register the instances of one of them under another name",
+            "register the instances of one of these services under a different name",
             "请将其中一个服务的实例改用其他名称注册"),
     DNS_NAMESPACE_UNKNOWN(
             "dns-namespace-unknown",
-            "DNS is to show the namespace {place}, which is not created and has no services",
+            "DNS is configured to serve the namespace {place}, but that namespace does not exist"
+                    + " and has no services",
             "DNS 配置了命名空间 {place}，但它尚未创建，也没有任何服务",
-            "correct nacos.naming.dns.namespace, which takes ids, or create the namespace",
+            "set nacos.naming.dns.namespace to the namespace's id (not its name), or create the"
+                    + " namespace",
             "请更正 nacos.naming.dns.namespace（应填写命名空间 ID），或创建该命名空间"),
     NAMESPACE_NAME_USED(
             "namespace-name-used",
-            "clients use \"{place}\" as their namespace, but that is the name of a namespace and"
-                    + " not its id, so they do not get its configurations and services: {clients}",
+            "these clients use the namespace name \"{place}\" where they must use the namespace id,"
+                    + " so they do not get its configurations and services: {clients}",
             "客户端把“{place}”用作命名空间，但它是命名空间的名称而不是 ID，因此获取不到该命名空间的配置和服务：{clients}",
             "set the namespace of these clients to the id {id}, and restart them",
             "请将这些客户端的命名空间改为 ID {id}，然后重启它们"),
     INSTANCES_NOT_CHECKED(
             "instances-not-checked",
-            "persistent instances outside the allowed networks are not checked and keep their"
-                    + " health: {count}; the console and the log name them",
+            "some persistent instances ({count} in total) are outside the allowed networks, so they"
+                    + " are not checked and keep their last health. The console and the log file"
+                    + " list them",
             "{count} 个持久化实例不在允许的网络内，不做健康检查并保持原有状态；控制台和日志中有其名称",
             "add their network to {place} on all nodes, or set the health checker of their"
                     + " cluster to NONE",
@@ -792,21 +827,24 @@ public enum FindingKind {
             "webhook-failing",
             "the last {count} attempts to deliver to the webhook {place} have failed",
             "向 Webhook {place} 的最近 {count} 次投递均失败",
-            "`pharos webhook list` says why; repair the receiver, or change or remove the"
-                    + " webhook. Its events wait meanwhile",
+            "run `pharos webhook list` to see the reason. Then repair the receiver, or change or"
+                    + " remove the webhook. Its events stay queued until then",
             "`pharos webhook list` 会给出原因；请修复接收方，或修改、删除该 Webhook。在此期间事件会排队等待"),
     WEBHOOK_DROPPED(
             "webhook-dropped",
-            "the queue was full, and events for the webhook {place} were dropped: {count}",
+            "events for the webhook {place} were dropped because the queue was full ({count} in"
+                    + " total)",
             "队列已满，Webhook {place} 的 {count} 个事件已被丢弃",
-            "repair the receiver; the history has the publications that it missed. This ends"
-                    + " after a day, or with `pharos webhook change {place}`",
+            "repair the receiver. The configuration history shows the publications that it missed."
+                    + " This finding disappears after a day, or when you run `pharos webhook change"
+                    + " {place}`",
             "请修复接收方；错过的发布可在历史版本中查看。一天后或执行 `pharos webhook change {place}` 后此提示消失"),
     CONSOLE_PORT(
             "console-port",
             "{reason}",
             "控制台端口未能开启：{reason}",
-            "set another port, or 0 for none; the console API answers at server.port too",
+            "choose another port, or set the port to 0 to turn it off. The console API is also"
+                    + " available on server.port",
             "请换一个端口，或设为 0 表示不开启；控制台 API 在 server.port 上同样可用");
 
     private static final String PLACE = "place";
@@ -831,12 +869,18 @@ public enum FindingKind {
         return code;
     }
 
-    /** Returns whether the cluster is open to callers that it is meant to refuse. */
+    /**
+     * Returns whether this kind of finding means that the cluster may accept callers that it should
+     * refuse.
+     */
     public boolean isUrgent() {
         return this == SECURITY_DIFFERS;
     }
 
-    /** Returns whether both kinds say that a listed node is not reached, for whatever reason. */
+    /**
+     * Returns whether both kinds report that a listed node is unreachable, even if their reasons
+     * differ.
+     */
     boolean continues(FindingKind earlier) {
         return code.startsWith(UNREACHED) && earlier.code.startsWith(UNREACHED);
     }
@@ -851,7 +895,10 @@ public enum FindingKind {
         return new Phrase(remedy, chineseRemedy);
     }
 
-    /** Returns the placeholders besides the place, in the order of the English cause and remedy. */
+    /**
+     * Returns the names of all placeholders except {@code place}, in the order in which they appear
+     * in the English cause and remedy.
+     */
     public List<String> arguments() {
         return Stream.concat(cause().placeholders().stream(), remedy().placeholders().stream())
                 .distinct()
@@ -859,7 +906,7 @@ public enum FindingKind {
                 .toList();
     }
 
-    /** Returns a finding of this kind, with one value for each of the {@link #arguments}. */
+    /** Creates a finding of this kind. Pass one value for each of the {@link #arguments}. */
     public Finding at(Object place, Object... values) {
         List<String> names = Stream.concat(Stream.of(PLACE), arguments().stream()).toList();
         List<Object> all = Stream.concat(Stream.of(place), Stream.of(values)).toList();

@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Checks for some findings once a second, and reports those that last. Findings that a check no
- * longer returns are withdrawn; one that gives way to another at its place stays until that one is
- * reported, so that lasting trouble never looks resolved.
+ * Runs a check once a second, and reports the findings that persist. A finding is withdrawn when
+ * the check no longer returns it. If a new finding replaces it at the same place, the old finding
+ * stays until the new finding is reported. So an ongoing problem never looks resolved.
  *
- * <p>Thread: checks run as tasks, one at a time, and may block.
+ * <p>Checks run one at a time on a virtual thread, and may block.
  */
 public final class FindingWatch implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -47,7 +47,8 @@ public final class FindingWatch implements AutoCloseable {
     /**
      * Starts the checks.
      *
-     * @param checksNeeded checks in a row after which a finding is reported
+     * @param checksNeeded the number of consecutive checks that must return a finding before it is
+     *     reported
      */
     public static FindingWatch start(
             NodeRuntime runtime,
@@ -76,7 +77,10 @@ public final class FindingWatch implements AutoCloseable {
         seen = now;
     }
 
-    /** Returns a new finding with the time of the reported one that it continues, if any. */
+    /**
+     * Copies the start time from a reported finding to a new finding, if both describe the same
+     * ongoing problem.
+     */
     private Finding continued(Finding finding) {
         return reported.values().stream()
                 .filter(

@@ -9,25 +9,25 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Conditions of this node that need an operator although the node keeps running. Components report
- * them, and health queries return them.
+ * Collects findings, which are problems that need an operator's attention although the node keeps
+ * running. Components report findings, and health queries return them.
  *
- * <p>Limit: a bounded number is kept; further ones are only logged. Thread: any; never blocks,
- * never fails.
+ * <p>Only a limited number of findings is kept, and any further findings are only logged. All
+ * methods are thread-safe, and never block or fail.
  */
 public interface Findings {
-    /** Stands in a finding for a name that the caller may not read. */
+    /** The placeholder for a name that the caller is not allowed to see. */
     Phrase HIDDEN = new Phrase("(hidden)", "（已隐藏）");
 
     /**
-     * Condition that an operator should resolve. Findings with the same name and place are the
-     * same.
+     * A problem that an operator should resolve. A finding is identified by its name and its place.
      *
      * @param place the affected file, node or setting
-     * @param causeText the problem
-     * @param remedyText the action that ends it
-     * @param since when it was first reported; absent before that
-     * @param restriction present if the finding contains names that not everybody may read
+     * @param causeText the description of the problem
+     * @param remedyText the action that fixes the problem
+     * @param since the time when the finding was first reported, or empty before that
+     * @param restriction the access restriction, if the finding contains names that not every
+     *     caller may see
      */
     record Finding(
             FindingKind kind,
@@ -61,15 +61,16 @@ public interface Findings {
             return remedyText.english();
         }
 
-        /** Returns the same finding, first reported at this time. */
+        /** Returns a copy that was first reported at the given time. */
         public Finding withSince(Instant time) {
             return new Finding(kind, place, causeText, remedyText, Optional.of(time), restriction);
         }
 
         /**
-         * Declares that this finding names namespaces, services or configurations.
+         * Returns a copy that is marked as containing the names of namespaces, services or
+         * configurations.
          *
-         * @param forOthers the finding for callers who may not read all of these resources
+         * @param forOthers the finding to show to callers who may not read all of these resources
          */
         public Finding naming(List<Resource> resources, Finding forOthers) {
             return new Finding(
@@ -82,7 +83,8 @@ public interface Findings {
         }
 
         /**
-         * Returns this finding if the caller may read all that it names, or else its other form.
+         * Returns this finding if the caller may read every resource that it names. Otherwise
+         * returns the version without the names.
          */
         public Finding shownTo(Predicate<Resource> mayRead) {
             return restriction
@@ -92,13 +94,16 @@ public interface Findings {
         }
     }
 
-    /** The resources that a finding names, and the form of that finding without their names. */
+    /** The resources that a finding names, and a version of that finding without their names. */
     record Restriction(List<Resource> resources, Finding forOthers) {}
 
-    /** Adds a finding, or replaces the one with the same name and place. */
+    /** Adds a finding. It replaces any finding with the same name and place. */
     void report(Finding finding);
 
-    /** Removes the finding with the code of this kind; no effect if it was not reported. */
+    /**
+     * Removes the finding with this kind's code at the given place. Does nothing if there is no
+     * such finding.
+     */
     void withdraw(FindingKind kind, String place);
 
     /** Returns the current findings, ordered by name and place. */

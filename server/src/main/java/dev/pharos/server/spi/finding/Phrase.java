@@ -14,19 +14,22 @@ public record Phrase(String english, String chinese) {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
 
-    /** Returns a phrase as it is, and any other value as the same text in both languages. */
+    /**
+     * Converts a value to a phrase. A phrase is returned unchanged, and any other value gets the
+     * same text in both languages.
+     */
     public static Phrase of(Object value) {
         return value instanceof Phrase phrase
                 ? phrase
                 : new Phrase(value.toString(), value.toString());
     }
 
-    /** Returns the values as an enumeration. */
+    /** Joins the values with commas. */
     public static Phrase list(List<?> values) {
         return join(values, new Phrase(", ", "、"));
     }
 
-    /** Returns the values as clauses of one sentence. */
+    /** Joins the values with semicolons. */
     public static Phrase clauses(List<?> values) {
         return join(values, new Phrase("; ", "；"));
     }
@@ -38,7 +41,9 @@ public record Phrase(String english, String chinese) {
                 String.join(separator.chinese, parts.stream().map(Phrase::chinese).toList()));
     }
 
-    /** Returns the names in braces, in the order of the English text. */
+    /**
+     * Returns the names of the placeholders, in the order in which they appear in the English text.
+     */
     public List<String> placeholders() {
         return Stream.concat(find(english).stream(), find(chinese).stream())
                 .map(one -> one.group(1))
@@ -72,7 +77,10 @@ public record Phrase(String english, String chinese) {
         return text.append(template.substring(copied)).toString();
     }
 
-    /** Begins each search at a brace, because {@code indexOf} is far quicker than the pattern. */
+    /**
+     * Finds the placeholders in a template. Each search starts at a brace, because {@code indexOf}
+     * is much faster than the regular expression.
+     */
     private static List<MatchResult> find(String template) {
         List<MatchResult> found = new ArrayList<>();
         Matcher matcher = PLACEHOLDER.matcher(template);

@@ -5,26 +5,25 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.CompletionStage;
 
-/** Source of backups: consistent copies of all durable state. */
+/** Creates backups. A backup is a consistent copy of all durable state. */
 public interface BackupSource {
     /**
-     * Makes a backup that includes every change acknowledged before the call.
-     *
-     * <p>Thread: never blocks. Fails: {@code FaultException} with {@code Unavailable} if no backup
-     * can be made now.
+     * Makes a backup that includes every change acknowledged before the call. Never blocks. The
+     * stage fails with an {@code Unavailable} fault if no backup can be made now.
      */
     CompletionStage<Backup> take();
 
-    /** One backup, kept until it is closed. */
+    /** A backup, which stays available until it is closed. */
     interface Backup extends Closeable {
         /**
-         * Writes the whole backup, with the same content each time. Blocks; holds little of it in
-         * memory.
+         * Streams the whole backup, using little memory. Every call writes the same content. Blocks
+         * the caller.
          */
         void writeTo(OutputStream out) throws IOException;
 
         /**
-         * Like {@link #writeTo}, but leaves out accounts, the key of their tokens and the audit.
+         * Like {@link #writeTo}, but leaves out the accounts, the key that signs tokens, and the
+         * audit trail.
          */
         void writeWithoutAccountsTo(OutputStream out) throws IOException;
     }

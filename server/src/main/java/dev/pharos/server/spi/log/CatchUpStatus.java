@@ -7,15 +7,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Tells whether this node has caught up with the log and keeps up with it. Otherwise it must not
- * answer that something does not exist, because it may only be missing here. Thread: any; never
- * blocks.
+ * Reports whether this node is up to date with the log. A node that is behind must not answer "not
+ * found", because the data may exist on other nodes. Thread-safe and non-blocking.
  */
 public interface CatchUpStatus {
     /** Status of a node that has no log to catch up with. */
     CatchUpStatus CAUGHT_UP = Optional::empty;
 
-    /** Returns the status with these two reasons. */
+    /**
+     * Returns a status that gets {@link #staleReason} and {@link #incompleteReason} from the given
+     * suppliers.
+     */
     static CatchUpStatus of(Supplier<Optional<Fault>> stale, Supplier<Optional<Fault>> incomplete) {
         return new CatchUpStatus() {
             @Override
@@ -31,7 +33,8 @@ public interface CatchUpStatus {
     }
 
     /**
-     * Returns a status in which an incomplete state also counts as stale while the condition holds.
+     * Returns a stricter status. While the condition is true, it also treats an incomplete state as
+     * stale.
      */
     default CatchUpStatus strictWhile(BooleanSupplier condition) {
         return of(
@@ -40,31 +43,34 @@ public interface CatchUpStatus {
     }
 
     /**
-     * Returns why the state here may be older than what this node showed before its restart; empty
-     * if it is not.
+     * Returns a fault if the local state may be older than the state that this node served before
+     * its restart.
      */
     Optional<Fault> staleReason();
 
     /**
-     * Returns why the cluster may have committed changes that are missing here; empty if it has
-     * none. This state can outlast the {@link #staleReason}.
+     * Returns a fault if the cluster may have committed changes that this node does not have yet.
+     * This can still be the case after {@link #staleReason} has become empty.
      */
     default Optional<Fault> incompleteReason() {
         return staleReason();
     }
 
-    /** Fails: {@code FaultException} with the reason, thrown while there is a lack. */
+    /**
+     * Throws a {@code FaultException} with the {@link #staleReason} if the local state is stale.
+     */
     default void requireCaughtUp() {
         refuse(staleReason());
     }
 
     /**
-     * Returns the result of a search. Fails: as {@link #requireCaughtUp}; also if nothing was found
-     * while there is a doubt.
+     * Runs a search and returns its result, if that result can be trusted. Throws a {@code
+     * FaultException} if the local state is stale, or if the search finds nothing while the state
+     * may be incomplete.
      */
     default <T> Optional<T> findConclusively(Supplier<Optional<T>> search) {
         requireCaughtUp();
-        // Read before the search, because the node may catch up in between.
+        // Read the status before the search, because the node may catch up during the search.
         Optional<Fault> incompleteReason = incompleteReason();
         Optional<T> found = search.get();
         if (found.isEmpty()) {

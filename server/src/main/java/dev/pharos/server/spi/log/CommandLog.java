@@ -5,11 +5,12 @@ import dev.pharos.core.command.Outcome;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Replicated log of all durable changes: every node applies the same committed commands in the same
- * order. A stage completes once this node has applied the command.
+ * The replicated log of all durable changes. Every node applies the same committed commands in the
+ * same order. The stage of a command completes once this node has applied the command.
  *
- * <p>Fails: {@code FaultException} with {@code Busy}, {@code NoLeader} or {@code Unavailable}
- * (nothing was started), or {@code OutcomeUnknown}. Thread: any; never blocks.
+ * <p>A stage may fail with a {@code FaultException}. After {@code Busy}, {@code NoLeader} or {@code
+ * Unavailable}, the command was not started. After {@code OutcomeUnknown}, it may have been
+ * applied. Thread-safe and non-blocking.
  */
 public interface CommandLog extends AutoCloseable {
     <O extends Outcome> CompletionStage<O> append(Command<O> command);

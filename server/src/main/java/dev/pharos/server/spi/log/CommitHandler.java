@@ -10,9 +10,9 @@ import java.util.concurrent.CompletionStage;
 /**
  * Receives committed commands from a log, and applies them.
  *
- * <p>Order: as committed, on one thread. Thread: never blocks. Fails: never, because every node
- * applies what is committed; a failed stage means that this node's state is broken. Limit: the log
- * has at most {@link #APPLYING_MAX} commands applied at the same time.
+ * <p>The log calls this handler on one thread, in commit order, with at most {@link #APPLYING_MAX}
+ * commands in progress. The handler must not block. It cannot refuse a command, because every node
+ * must apply every committed command. A failed stage means that this node's state is corrupt.
  */
 public interface CommitHandler {
     int APPLYING_MAX = 1 << 10;
@@ -25,16 +25,19 @@ public interface CommitHandler {
     }
 
     /**
-     * Applies all commands that {@code handingOver} passes in as one batch: readers see them at
-     * once, and then they are answered. At most {@link #APPLYING_MAX} commands. {@code handingOver}
-     * must not wait for any of them, or it waits forever.
+     * Runs {@code handingOver}, and applies all commands that it submits as one batch. Readers see
+     * all changes of the batch at the same time, and then the commands complete.
+     *
+     * <p>A batch may have at most {@link #APPLYING_MAX} commands. {@code handingOver} must not wait
+     * for any of them, because that would deadlock.
      */
     default void batch(Runnable handingOver) {
         handingOver.run();
     }
 
-    /** Gives the outcome of a state machine the type that its command declares. */
-    @SuppressWarnings("unchecked") // a state machine answers a command with the declared type
+    /** Casts the outcome from a state machine to the type that the command declares. */
+    // a state machine returns the outcome type that the command declares
+    @SuppressWarnings("unchecked")
     static <O extends Outcome> CompletionStage<O> typed(
             CompletionStage<? extends Outcome> outcome) {
         return (CompletionStage<O>) outcome;

@@ -3,18 +3,20 @@ package dev.pharos.server.spi.log;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** Feature levels of the other members of the cluster. Thread: any; never blocks. */
+/**
+ * Provides the feature levels of the other members of the cluster. Thread-safe and non-blocking.
+ */
 @FunctionalInterface
 public interface MemberLevels {
-    /** A node without others. */
+    /** The levels for a standalone node, which has no other members. */
     MemberLevels ALONE = List::of;
 
     /**
-     * Another member.
+     * Another member of the cluster.
      *
-     * @param name its address, or else its id
-     * @param level of its last report, however old; absent if it has not reported since this node
-     *     started
+     * @param name the member's address, or its id if the address is unknown
+     * @param level the level in the member's last report, or empty if it has not reported since
+     *     this node started
      */
     record Member(String name, OptionalInt level) {}
 

@@ -11,18 +11,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Puts the name of a cluster's node into its refusals, as callers may reach the node through a
- * proxy. The APIs do so for each answer; logs and database also for health and the other nodes.
+ * Adds this node's address to error messages, because a caller behind a proxy cannot tell which
+ * node has answered. The APIs do this for every response. The logs and the database also do it for
+ * errors that appear in health reports or are sent to other nodes.
  *
- * @param node absent if the node runs alone
+ * @param node the address of this node, or empty for a standalone node
  */
 public record NamedRefusals(Optional<NodeAddress> node) {
-    /** Leaves refusals as they are. */
+    /** An instance that leaves error messages unchanged. */
     public static final NamedRefusals NONE = new NamedRefusals(Optional.empty());
 
     private static final String PREFIX = "node ";
 
-    /** Some refusals of the replicated log name their node already, which may be another one. */
+    /**
+     * Adds this node's address to an {@code Unavailable} or {@code Busy} fault. A message that
+     * already names a node is not changed, because it may come from another node.
+     */
     public Fault name(Fault fault) {
         if (fault instanceof Fault.Unavailable(String cause, String remedy)) {
             return new Fault.Unavailable(name(cause), remedy);
@@ -32,7 +36,10 @@ public record NamedRefusals(Optional<NodeAddress> node) {
                 : fault;
     }
 
-    /** Returns a failure with its fault named, if it has one. */
+    /**
+     * Adds this node's address to the fault of a failure. A failure without a fault is returned
+     * unchanged.
+     */
     public Throwable nameIn(Throwable failure) {
         return StageFailures.fault(failure)
                 .filter(fault -> !name(fault).equals(fault))

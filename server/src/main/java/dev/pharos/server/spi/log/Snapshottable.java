@@ -13,17 +13,18 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
- * State that can be saved to a snapshot and restored, so that a log may drop the entries that led
- * to it. Implemented by the same class as {@link CommitHandler}.
+ * State that can be saved to a snapshot and restored, so that the log can drop old entries. The
+ * same class also implements {@link CommitHandler}.
  *
- * <p>Thread: never blocks. Fails: {@code FaultException} with {@code Busy} (nothing was started).
+ * <p>The methods never block. A stage may fail with a {@code Busy} fault, which means that nothing
+ * was started.
  */
 public interface Snapshottable {
     /**
-     * Immutable copy of all durable state at one moment.
+     * An immutable copy of all durable state.
      *
-     * @param views of the other subjects. Empty views are left out, so that a release without a
-     *     subject can read snapshots until the subject is used
+     * @param views the view of each subject. Empty views are left out, so that an older release can
+     *     read the snapshot as long as its unknown subjects are unused.
      * @param level the highest feature level of all commands so far
      */
     record StateSnapshot(
@@ -34,7 +35,8 @@ public interface Snapshottable {
         public StateSnapshot {
             views = new HashMap<>(views);
             views.entrySet().removeIf(one -> one.getValue().equals(one.getKey().empty()));
-            // Levels 1 and 2 are not stored, so that a release of level 2 can read the snapshot.
+            // Levels 1 and 2 are derived here instead of being stored, so that a release of level 2
+            // can read the snapshot.
             level =
                     Math.max(
                             level,
@@ -59,11 +61,13 @@ public interface Snapshottable {
     }
 
     /**
-     * Returns the state after all commands passed in so far. Order: the log passes in no more until
-     * the stage completes.
+     * Returns the state after all commands submitted so far. The log must not submit further
+     * commands until the stage completes.
      */
     CompletionStage<StateSnapshot> snapshot();
 
-    /** Replaces the durable state by the snapshot. Subscribers are notified of the differences. */
+    /**
+     * Replaces the durable state with the snapshot. Subscribers are notified of the differences.
+     */
     CompletionStage<Void> restore(StateSnapshot snapshot);
 }

@@ -4,10 +4,11 @@ import dev.pharos.core.naming.Instance;
 import java.util.function.Predicate;
 
 /**
- * Search for instances by their address. It is exact, so that 10.0.0.1 does not find 10.0.0.10.
+ * Matches instances by their address. Only whole parts of an address match, so 10.0.0.1 does not
+ * match 10.0.0.10.
  *
- * @param wanted an IP address or host, with or without a port; or its beginning, up to a dot or
- *     colon; empty for all
+ * @param wanted an IP address or host name with an optional port, or a prefix that ends with a dot
+ *     or a colon. An empty string matches all instances.
  */
 public record AddressFilter(String wanted) implements Predicate<Instance.Address> {
     public AddressFilter {
@@ -20,7 +21,8 @@ public record AddressFilter(String wanted) implements Predicate<Instance.Address
         if (wanted.isEmpty() || wanted.equalsIgnoreCase(ip)) {
             return true;
         }
-        // Decides most addresses without a new string, as the search of events tests all of them.
+        // Reject most addresses without allocating a string, because a search of the events tests
+        // every address.
         if (!wanted.regionMatches(true, 0, ip, 0, Math.min(wanted.length(), ip.length()))) {
             return false;
         }
@@ -31,7 +33,7 @@ public record AddressFilter(String wanted) implements Predicate<Instance.Address
                 : whole.equalsIgnoreCase(wanted);
     }
 
-    /** Addresses of IPv6 are written with and without them. */
+    /** Removes brackets, because IPv6 addresses can be written with or without them. */
     private static String withoutBrackets(String address) {
         return address.replace("[", "").replace("]", "");
     }

@@ -20,20 +20,25 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * Ephemeral instances as one of several equal replicas. Implemented by {@code state}. Calls take
- * effect in the order in which they are made.
+ * This node's replica of the ephemeral instances. All replicas are equal, and none is a leader. The
+ * {@code state} package implements this interface.
  *
- * <p>Fails: every stage with {@code FaultException} and {@code Busy} (nothing was started). Thread:
- * any; never blocks.
+ * <p>Calls are thread-safe and non-blocking, and take effect in the order in which they are made.
+ * Any stage may fail with a {@code Busy} fault, which means that nothing was started.
  */
 public interface EphemeralReplica {
-    /** Returns the current run of this node. Order: after a snapshot was restored. */
+    /**
+     * Returns the current incarnation of this node. Call this after the snapshot has been restored.
+     */
     CompletionStage<NodeIncarnation> incarnation();
 
     /** Applies a command, and returns its result with the writes that it caused. */
     CompletionStage<AppliedCommand> applyForwarded(EphemeralCommand command);
 
-    /** Returns the write that created the registration of this key, as known here. */
+    /**
+     * Returns the id of the write that created the registration, or empty if this node does not
+     * know the registration.
+     */
     CompletionStage<Optional<WriteId>> findRegistration(RegistrationKey key);
 
     /**
@@ -49,14 +54,15 @@ public interface EphemeralReplica {
     CompletionStage<Void> applyOutOfOrder(List<Delta> writes);
 
     /**
-     * Compacts the version vector: earlier runs, and nodes that have left, are no longer counted.
+     * Compacts the version vector by dropping the counters of earlier incarnations and of nodes
+     * that have left.
      *
-     * @param known the nodes that may write, this one included
+     * @param known the nodes that may write, including this node
      * @param others the version vector of each other node
      */
     void compactVersions(Set<NodeId> known, List<VersionVector> others);
 
-    /** Merges the state of another node into this one. */
+    /** Merges the state of another node into this replica. */
     CompletionStage<Void> merge(NodeId other, ReplicaState theirs);
 
     /** Returns the state to send to a node that has already seen {@code seen}. */
@@ -65,28 +71,33 @@ public interface EphemeralReplica {
     CompletionStage<Digest> digest();
 
     /**
-     * Applies a change in the liveness of other nodes. Returns the nodes that have registrations
-     * from connections.
+     * Applies a change in the liveness of other nodes. Returns the nodes at which gRPC clients have
+     * registered instances.
      */
     CompletionStage<Set<NodeId>> updateLiveNodes(LiveNodes liveNodes);
 
     /**
-     * Returns the time for the next instance list sent to a client. A client ignores a list that is
-     * older than the one it has, whichever node that came from. Therefore all nodes share one time
-     * for lists, which continues from the highest value that any of them started with and is never
-     * set back by a wall clock. Unit: milliseconds since 1970, approximately.
+     * Returns the timestamp for the next instance list that is sent to a client, roughly in
+     * milliseconds since 1970.
+     *
+     * <p>A client ignores a list with an older timestamp than its current list, even if the lists
+     * come from different nodes. So all nodes share one clock for lists. This clock continues from
+     * the highest start value of any node, and never goes back when a wall clock is changed.
      */
     long refMillis();
 
-    /** Raises the time for lists, because another node has sent lists with this time. */
+    /**
+     * Advances the shared clock for instance lists to at least {@code refMillis}, a timestamp that
+     * another node has already used.
+     */
     void raiseRefMillis(long refMillis);
 
     /** Calls {@code listener} with all writes of this node from now on, in order. */
     void onWrites(Consumer<List<Delta>> listener);
 
     /**
-     * Returns when a client of an ended connection has last registered again, at any node. Unit:
-     * milliseconds of the monotonic clock.
+     * Returns the last time when a client registered again after losing its node. The time is in
+     * milliseconds on the monotonic clock, and covers registrations at any node.
      */
     long lastReturnMillis();
 }

@@ -7,25 +7,26 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * Ephemeral instances, of which snapshots are kept so that no instance list gets shorter by a
- * restart. Implemented by {@code state}.
- *
- * <p>Thread: never blocks.
+ * Saves and restores the ephemeral instances, so that no instances disappear when a node restarts.
+ * The {@code state} package implements this interface. Its methods never block.
  */
 public interface EphemeralState {
-    /** Returns a snapshot of the current state. Fails: {@code FaultException} with {@code Busy}. */
+    /**
+     * Returns a snapshot of the current state. The stage fails with a {@code Busy} fault if the
+     * queue is full.
+     */
     CompletionStage<EphemeralSnapshot> ephemeralSnapshot();
 
     /**
-     * Restores a snapshot. Instances that no client confirms are removed after a grace period.
-     * Order: after the durable state, before any client request.
+     * Restores a snapshot. Instances that no client confirms are removed after a grace period. Call
+     * this after the durable state is restored, and before any client request is handled.
      */
     CompletionStage<Void> restore(EphemeralSnapshot ephemeralSnapshot);
 
     /**
-     * Calls {@code listener} on every change from now on, before the request that caused it is
-     * answered. It gets this node's own writes, in order, and an empty list for changes by other
-     * nodes. It must not block.
+     * Calls {@code listener} after every change from now on, before the request that caused the
+     * change is answered. The listener gets this node's own writes in order, or an empty list if
+     * another node made the change. It must not block.
      */
     void onChange(Consumer<List<Delta>> listener);
 }

@@ -4,19 +4,24 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.spi.Caller;
 import java.util.List;
 
-/** Reason for an {@link InstanceEvent}, as far as the node that has seen the event knows it. */
+/** The reason for an {@link InstanceEvent}, as far as the recording node knows it. */
 public sealed interface EventReason {
     /**
-     * A request to this node.
+     * A request to this node caused the event.
      *
-     * @param connection the id of its gRPC connection; empty for HTTP and persistent instances
+     * @param connection the id of the request's gRPC connection, or an empty string for HTTP
+     *     requests and persistent instances
      */
     record Requested(Caller caller, String connection) implements EventReason {
-        /** Limit of what clients say about themselves, since events are kept for long. */
+        /**
+         * The maximum length of a client's agent and application name. The limit saves memory,
+         * because events are kept for a long time.
+         */
         private static final int TEXT_MAX = 128;
 
         public Requested {
-            // Behind a proxy the source address would be the same in all events.
+            // Record the claimed address, because behind a proxy all events would have the same
+            // source address.
             if (!caller.ip().equals(caller.claimedIp())
                     || caller.agent().length() > TEXT_MAX
                     || caller.app().length() > TEXT_MAX) {
@@ -35,51 +40,62 @@ public sealed interface EventReason {
     }
 
     /**
-     * No heartbeat has arrived for so long before the event.
+     * The instance stopped sending heartbeats.
      *
-     * @param isExact false if the node only began to wait then, so that the silence may be longer
+     * @param silentMillis the time without a heartbeat before the event
+     * @param isExact false if this node started its timeout later than the last heartbeat, so that
+     *     the real time may be longer
      */
     record NoHeartbeat(long silentMillis, boolean isExact) implements EventReason {}
 
     /** The gRPC connection that had registered the instance has ended. */
     record ConnectionEnded(String connection) implements EventReason {}
 
-    /** The client is connected to a node that is out of reach: one of these. */
+    /**
+     * The client's node is unreachable.
+     *
+     * @param nodes the unreachable nodes, one of which is the client's node
+     */
     record NodeOutOfReach(List<NodeId> nodes) implements EventReason {
         public NodeOutOfReach {
             nodes = List.copyOf(nodes);
         }
     }
 
-    /** A health check by this node. */
+    /** A health check by this node caused the event. */
     record Checked(Prober.Outcome outcome) implements EventReason {}
 
     /**
-     * Another node has sent the change, without its reason.
+     * The change was replicated from another node, so its reason is unknown.
      *
-     * @param isLate whether it came with that node's whole state, and so may be much older
+     * @param isLate whether the change arrived with that node's whole state, and may therefore be
+     *     much older than the event
      */
     record Replicated(NodeId from, boolean isLate) implements EventReason {}
 
     /**
-     * Another node has marked an instance with heartbeats unhealthy, or removed an unhealthy one.
-     * Missing heartbeats are a guess: a request would look the same here.
+     * Another node has marked an instance that sends heartbeats as unhealthy, or has removed an
+     * unhealthy instance. Missing heartbeats are the likely reason, but an explicit request would
+     * look the same to this node.
      */
     record ProbablyNoHeartbeat(NodeId from) implements EventReason {}
 
-    /** Reasons without arguments. The names are part of the messages between nodes. */
+    /**
+     * The reasons that have no arguments. They are sent to other nodes by name, so do not rename
+     * them.
+     */
     enum Plain implements EventReason {
         /** A heartbeat has arrived again. */
         HEARTBEAT,
-        /** The client has not registered again after its connection or its node had ended. */
+        /** The client did not register again after its connection ended or its node stopped. */
         CLIENT_NOT_BACK,
-        /** The node that the client is connected to is in reach again. */
+        /** The client's node is reachable again. */
         NODE_IN_REACH,
-        /** An override from before the registration applies. */
+        /** An override that was set before the instance registered now applies to it. */
         EARLIER_OVERRIDE,
-        /** A request whose caller this node does not know. */
+        /** A request caused the event, but this node does not know the caller. */
         REQUEST_ELSEWHERE,
-        /** A health check whose result this node does not know. */
+        /** A health check caused the event, but this node does not know the result of the check. */
         CHECK_ELSEWHERE
     }
 }

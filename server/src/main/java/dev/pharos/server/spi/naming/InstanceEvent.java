@@ -3,13 +3,14 @@ package dev.pharos.server.spi.naming;
 import dev.pharos.core.naming.Instance;
 
 /**
- * Change of an instance, as one node has seen it.
+ * A change of an instance, as one node has seen it.
  *
- * @param atMillis by the wall clock of the node that holds this value
+ * @param atMillis the time of the change, converted to the wall clock of the node that holds this
+ *     object
  */
 public record InstanceEvent(
         long atMillis, Instance.Address address, Kind kind, EventReason reason) {
-    /** Kind of change. The names are part of the messages between nodes. */
+    /** The kind of change. Kinds are sent to other nodes by name, so do not rename them. */
     public enum Kind {
         REGISTERED,
         REMOVED,

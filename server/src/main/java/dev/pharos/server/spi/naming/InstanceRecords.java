@@ -7,20 +7,21 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * One node's records of the instances of its services. All times are by the wall clock of the
- * calling node.
+ * The events, heartbeats and health checks of instances that one node has recorded. All times are
+ * converted to the wall clock of the calling node.
  *
- * <p>Fails: every stage, if the node does not answer. Thread: any; never blocks.
+ * <p>A stage fails if the node does not respond. Thread-safe and non-blocking.
  */
 public interface InstanceRecords {
-    /** Most removals that a node returns. */
+    /** The maximum number of removals that a node returns. */
     int REMOVALS_MAX = 1_000;
 
     /**
-     * Last heartbeat or health check of an instance.
+     * The last heartbeat or health check of an instance.
      *
-     * @param atMillis absent if it sends heartbeats, but none has reached this node
-     * @param check absent for a heartbeat
+     * @param atMillis the time of the contact, or empty if the instance sends heartbeats but this
+     *     node has received none
+     * @param check the outcome of the health check, or empty for a heartbeat
      */
     record Contact(
             Instance.Address address, Optional<Long> atMillis, Optional<Prober.Outcome> check) {}
@@ -28,12 +29,18 @@ public interface InstanceRecords {
     /** Removal of an instance that has not registered again. */
     record Removal(ServiceName service, InstanceEvent event) {}
 
-    /** Returns the latest events of a service, oldest first; also if the service is gone. */
+    /**
+     * Returns the latest events of a service, oldest first. This also works for a service that no
+     * longer exists.
+     */
     CompletionStage<List<InstanceEvent>> events(ServiceName service);
 
-    /** Returns the removals at an address, in all services. Limit: {@link #REMOVALS_MAX}. */
+    /** Returns up to {@link #REMOVALS_MAX} removals of matching addresses, across all services. */
     CompletionStage<List<Removal>> removals(AddressFilter filter);
 
-    /** Returns the contacts of those instances that send heartbeats, or that this node checks. */
+    /**
+     * Returns the last contact with each given instance that sends heartbeats or that this node
+     * checks.
+     */
     CompletionStage<List<Contact>> contacts(ServiceName service, List<Instance.Address> addresses);
 }

@@ -4,11 +4,15 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import java.util.Optional;
 
-/** Latest health checks that this node has made. Thread: any; never blocks. */
+/** Provides the latest health checks that this node has made. Thread-safe and non-blocking. */
 public interface LastChecks {
     LastChecks NONE = (_, _) -> Optional.empty();
 
-    /** {@code steadyMillis}: when the check ended, by the monotonic clock. */
+    /**
+     * A finished health check.
+     *
+     * @param steadyMillis the time when the check ended, on the monotonic clock
+     */
     record Check(long steadyMillis, Prober.Outcome outcome) {}
 
     Optional<Check> find(ServiceName service, Instance.Address address);

@@ -7,7 +7,12 @@ import java.util.concurrent.CompletionStage;
 
 /** Checks whether the service at an address is alive. */
 public interface Prober {
-    /** {@code httpStatus}: of the answer to an HTTP check; 0 without one. */
+    /**
+     * The result of one check.
+     *
+     * @param httpStatus the status code of the response to an HTTP check, or 0 if there was no HTTP
+     *     response
+     */
     record Outcome(HealthCheckState.Result result, int httpStatus) {
         public Outcome(HealthCheckState.Result result) {
             this(result, 0);
@@ -15,10 +20,8 @@ public interface Prober {
     }
 
     /**
-     * Makes one check. The result arrives shortly after {@code deadline} at the latest; the stage
-     * never fails.
-     *
-     * <p>Thread: any; never blocks.
+     * Runs one check. The stage never fails, and completes at the latest shortly after {@code
+     * deadline}. Thread-safe and non-blocking.
      */
     CompletionStage<Outcome> probe(
             InstanceCluster.HealthChecker checker, String ip, int port, Duration deadline);

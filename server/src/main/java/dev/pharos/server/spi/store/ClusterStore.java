@@ -6,8 +6,8 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * Tells the MySQL storage whether its database is the one that the cluster uses. The storage asks
- * before it loads or writes anything, and again every second. Thread: any.
+ * Tells the MySQL storage whether it is connected to the same database as the rest of the cluster.
+ * The storage asks before it loads or writes anything, and again every second. Thread-safe.
  */
 public interface ClusterStore {
     /** A standalone node may use any database. */
@@ -36,10 +36,10 @@ public interface ClusterStore {
             };
 
     /**
-     * A change in the change log of a database. A copy made from a dump has the id of the original,
-     * but lacks its later changes.
+     * A position in the change log of a database. The id alone does not identify a database. A copy
+     * made from a dump has the same id as the original, but does not have its later changes.
      *
-     * @param databaseId 0 if it is not known
+     * @param databaseId the id of the database, or 0 if it is unknown
      */
     record Position(long databaseId, long revision, Optional<UUID> operation) {
         public static final Position UNKNOWN = start(0);
@@ -51,11 +51,11 @@ public interface ClusterStore {
     }
 
     /**
-     * How far a node has followed its database.
+     * How far a node has read the change log of its database.
      *
-     * @param isLoaded whether the node has read the database, and has imported its data folder
-     * @param isLive whether the database takes the node's writes now, so that the position is
-     *     current
+     * @param isLoaded whether the node has loaded the database and imported its data folder
+     * @param isLive whether the database currently accepts the node's writes, which means that the
+     *     position is up to date
      */
     record Progress(Position position, boolean isLoaded, boolean isLive) {
         public static final Progress NONE = new Progress(Position.UNKNOWN, false, false);
@@ -66,13 +66,22 @@ public interface ClusterStore {
         boolean contains(Position position) throws E;
     }
 
-    /** Returns false for a moment after the start, until the other members have reported. */
+    /**
+     * Returns whether the other members have reported their databases. This is false for a short
+     * time after the start.
+     */
     boolean canDecide();
 
-    /** Compares the database with those of the other members, and updates {@link #refusal}. */
+    /**
+     * Compares this node's database with the databases of the other members, and updates {@link
+     * #refusal}.
+     */
     <E extends Exception> void compare(Database<E> database) throws E;
 
-    /** Returns why this node must not use its database now; empty if it may. */
+    /**
+     * Returns the reason why this node must not use its database now, or empty if it may use the
+     * database.
+     */
     Optional<Fault.Unavailable> refusal();
 
     /**

@@ -5,25 +5,27 @@ import dev.pharos.core.config.HistoryRow;
 import java.util.Optional;
 
 /**
- * Store for the content of former versions of configurations, so that memory holds only one row per
- * change. It need not survive a restart, because the log and its snapshots restore all of it.
+ * Stores the contents of previous versions of configurations, so that only a small row per change
+ * stays in memory. The store does not have to survive a restart, because the log and its snapshots
+ * restore it.
  */
 public interface ConfigHistoryStore extends AutoCloseable {
     /**
-     * Saves new history rows and deletes old ones, before the change is announced. Deletion may be
-     * delayed.
+     * Saves new history rows and deletes old rows. The deletion may happen later. Only the state
+     * machine's writer calls this method, before clients are notified of the change. Row numbers
+     * always increase, within a call and between calls.
      *
-     * <p>Order: numbers rise from call to call, and within one. Thread: only the state machine's
-     * writer; may block, and does so while there is no space. Fails: an unchecked exception if the
-     * disk has failed, which stops the node; then nothing of the change is stored.
+     * <p>This method may block, and does so while the disk is full. If the disk has failed, it
+     * stores nothing and throws an unchecked exception, which stops the node.
      */
     void save(HistoryChange change);
 
     /**
-     * Returns the entry last saved under this number; empty if there is none or it was deleted.
+     * Returns the body that was last saved under this number, or empty if there is none or it was
+     * deleted. Thread-safe. May block.
      *
-     * <p>Thread: any; may block. Fails: {@code FaultException} with {@code Unavailable} if this
-     * entry cannot be read; others may still be readable.
+     * <p>Throws an {@code Unavailable} fault if this body cannot be read. Other bodies may still be
+     * readable.
      */
     Optional<HistoryRow.Body> load(long number);
 

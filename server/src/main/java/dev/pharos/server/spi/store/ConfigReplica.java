@@ -4,17 +4,17 @@ import dev.pharos.core.config.ConfigState;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Configurations in the memory of this node, as a copy of a store that has them all, such as a
- * database. Thread: any; never blocks.
+ * This node's in-memory copy of the configurations in an external store, such as a database.
+ * Thread-safe and non-blocking.
  */
 public interface ConfigReplica {
-    /** Returns the state after all commands passed in so far. */
+    /** Returns the state after all commands submitted so far. */
     CompletionStage<ConfigState.Snapshot> snapshot();
 
-    /** Returns the memory that the configurations take. Unit: bytes. */
+    /** Returns the memory that the configurations use, in bytes. */
     long bytes();
 
-    /** Returns the decryption of its contents. */
+    /** Returns the object that decrypts the stored contents. */
     Decryption decryption();
 
     /** Replaces the state. Subscribers are notified of the differences. */

@@ -6,21 +6,22 @@ import dev.pharos.core.model.ConfigKey;
 import java.util.function.BiConsumer;
 
 /**
- * Place that keeps contents of {@code cipher-} configurations, for their conversion.
+ * A store that holds contents of {@code cipher-} configurations. This interface is used to encrypt
+ * or decrypt the stored contents.
  *
- * <p>Fails: throws {@code FaultException}; each call may be repeated. Thread: one at a time;
- * blocks.
+ * <p>Its methods block and are not thread-safe. They may throw a {@code FaultException}, and are
+ * safe to retry.
  */
 public interface ContentStore {
     /**
-     * Passes on all these contents as they are stored, with those of the history. The consumer may
-     * call {@link #replace}.
+     * Passes each stored {@code cipher-} content to the consumer without decrypting it. This
+     * includes the contents in the history. The consumer may call {@link #replace}.
      */
     void forEach(BiConsumer<ConfigKey, ConfigContent> consumer);
 
     /** Replaces contents for all nodes. */
     void replace(Replacements replacements);
 
-    /** Erases what is left of replaced contents on this node. */
+    /** Erases any remaining copies of replaced contents on this node. */
     void eraseReplaced();
 }

@@ -4,22 +4,31 @@ import dev.pharos.core.model.Fault;
 import java.util.Optional;
 
 /**
- * Decisions of an operator about a database that has lost configurations which the nodes still
- * serve. One call settles the matter for all nodes.
+ * Lets an operator decide what happens when the database has lost configurations that the nodes
+ * still serve. A call on one node resolves the problem for all nodes.
  *
- * <p>Fails: {@code FaultException} if there is nothing to decide, or the database refuses; nothing
- * has changed then. Thread: any; blocks.
+ * <p>Methods throw a {@code FaultException} and change nothing if there is nothing to decide, or if
+ * the database rejects the change. They are thread-safe, and block unless stated otherwise.
  */
 public interface DatabaseControl {
-    /** Returns why the database takes no writes now, if so. Never blocks. */
+    /**
+     * Returns the reason why the database currently accepts no writes, or empty if it accepts them.
+     * Never blocks.
+     */
     Optional<Fault> refusal();
 
     /** Returns the copy of the safeguards in this database. Never blocks. */
     SafeguardStore safeguards();
 
-    /** Writes what this node serves into the database, and returns the number of changes. */
+    /**
+     * Writes the configurations that this node serves into the database. Returns the number of
+     * changes.
+     */
     int writeBack();
 
-    /** Makes the nodes serve what the database has. Each sets aside what it drops. */
+    /**
+     * Makes all nodes serve the configurations that are in the database. Each node saves the
+     * versions that it drops in its {@code set-aside} folder.
+     */
     void acceptLoss();
 }

@@ -9,25 +9,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Accounts in the tables of a Nacos. Thread: any; blocks.
- *
- * <p>Fails: {@code IOException} with the reason of the database.
+ * Reads and writes the accounts in the database tables of Nacos. Methods are thread-safe and block
+ * the caller. They report database errors as an {@code IOException}.
  */
 public interface NacosAccounts {
-    /** Opens the tables; empty while another node has them open. */
+    /** Opens the tables for exclusive use. Returns empty while another node has them open. */
     Optional<Exchange> open() throws IOException;
 
     /**
-     * Returns what was equal in the tables and in the cluster when this node last compared them.
+     * Returns the account data that the tables and the cluster had in common when this node last
+     * compared them.
      */
     AccessView common() throws IOException;
 
     void rememberCommon(AccessView common) throws IOException;
 
     /**
-     * Rows of the tables.
+     * The rows of the account tables.
      *
-     * @param hasPermissions whether there is a table for permissions; Nacos 1.1 has none
+     * @param hasPermissions whether the database has a table for permissions. Nacos 1.1 has no such
+     *     table.
      */
     record Accounts(List<User> users, List<Permission> permissions, boolean hasPermissions) {
         public Accounts {
@@ -36,15 +37,19 @@ public interface NacosAccounts {
         }
     }
 
-    /** Tables that no other node uses until they are closed. */
+    /**
+     * Exclusive access to the account tables. No other node uses them until this object is closed.
+     */
     interface Exchange extends AutoCloseable {
-        /** Returns all rows; empty if the tables are missing. */
+        /** Returns all rows, or empty if the tables do not exist. */
         Optional<Accounts> read() throws IOException;
 
-        /** Makes the same change in the tables. Returns why they refuse it, if they do. */
+        /**
+         * Applies a change to the tables. Returns the reason if the database rejects the change.
+         */
         Optional<String> write(AccessCommand change) throws IOException;
 
-        /** Makes all changes valid. */
+        /** Commits all changes. */
         void commit() throws IOException;
 
         @Override

@@ -4,10 +4,10 @@ import dev.pharos.core.review.Safeguard;
 import java.util.Set;
 
 /**
- * Copy of the safeguards of namespaces, in the database that holds their configurations.
+ * Keeps a copy of the namespaces' safeguards in the database that holds their configurations.
  *
- * <p>Fails: throws {@code FaultException}; {@code Denied} if the account of the database lacks a
- * right. Thread: any; blocks.
+ * <p>Methods are thread-safe and block the caller. They throw a {@code FaultException} on failure.
+ * The fault is {@code Denied} if the database account does not have a required privilege.
  */
 public interface SafeguardStore {
 
@@ -15,6 +15,6 @@ public interface SafeguardStore {
 
     void add(Safeguard safeguard);
 
-    /** Removes a safeguard; no effect if it is not stored. */
+    /** Removes a safeguard. Does nothing if the safeguard is not stored. */
     void remove(Safeguard safeguard);
 }
