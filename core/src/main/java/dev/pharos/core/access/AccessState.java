@@ -15,6 +15,7 @@ import dev.pharos.core.memory.ImmutableTreeMap;
 import dev.pharos.core.model.Fault;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The state of all accounts. A state machine with a single writer applies committed commands to it.
@@ -68,26 +69,12 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
 
     private AccessOutcome change(AccessCommand command) {
         return switch (command) {
-            case CreateUser create ->
-                    users.get(create.name()).isPresent()
-                            ? refused("user", create.name(), "it exists already")
-                            : add(new User(create.name(), create.passwordHash(), List.of()));
+            case CreateUser create -> create(create);
             case ChangePassword change ->
-                    users.get(change.name())
-                            .map(user -> put(user.withPassword(change.passwordHash())))
-                            .orElseGet(() -> unknown(change.name()));
-            case RemoveUser remove -> remove(remove.name());
-            case CreateFirstAdmin create ->
-                    isClaimed
-                            ? refused(
-                                    "administrator",
-                                    create.name(),
-                                    "the first administrator has already been created")
-                            : claim(create);
-            case GrantRole grant ->
-                    users.get(grant.user())
-                            .map(user -> grant(user, grant.role()))
-                            .orElseGet(() -> unknown(grant.user()));
+                    withUser(change.name(), user -> put(user.withPassword(change.passwordHash())));
+            case RemoveUser remove -> withUser(remove.name(), this::remove);
+            case CreateFirstAdmin create -> claim(create);
+            case GrantRole grant -> withUser(grant.user(), user -> grant(user, grant.role()));
             case RevokeRole revoke -> revoke(revoke);
             case GrantPermission grant -> grant(grant.permission());
             case RevokePermission revoke -> {
@@ -107,22 +94,18 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
 
     private void record(AccessCommand command) {
         lastEntry++;
-        audit =
-                audit.with(
-                                lastEntry,
-                                new AuditEntry(
-                                        lastEntry,
-                                        command.atMillis(),
-                                        command.author(),
-                                        AuditEntry.shorten(command.change())))
-                        .without(lastEntry - AUDIT_MAX);
+        String change = AuditEntry.shorten(command.change());
+        AuditEntry entry = new AuditEntry(lastEntry, command.atMillis(), command.author(), change);
+        audit = audit.with(lastEntry, entry).without(lastEntry - AUDIT_MAX);
     }
 
-    private AccessOutcome add(User user) {
+    private AccessOutcome create(CreateUser create) {
+        if (users.get(create.name()).isPresent()) {
+            return refused("user", create.name(), "it exists already");
+        }
         return users.size() >= USERS_MAX
-                ? new AccessOutcome.Refused(
-                        new Fault.TooLarge("users", users.size() + 1L, USERS_MAX))
-                : put(user);
+                ? refused(new Fault.TooLarge("users", users.size() + 1L, USERS_MAX))
+                : put(new User(create.name(), create.passwordHash(), List.of()));
     }
 
     private AccessOutcome put(User user) {
@@ -130,19 +113,21 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
         return DONE;
     }
 
-    private AccessOutcome remove(String name) {
-        Optional<User> user = users.get(name);
-        if (user.isEmpty()) {
-            return unknown(name);
+    private AccessOutcome remove(User user) {
+        if (user.isAdmin()) {
+            return refused("user", user.name(), "an administrator cannot be removed");
         }
-        if (user.get().isAdmin()) {
-            return refused("user", name, "an administrator cannot be removed");
-        }
-        users = users.without(name);
+        users = users.without(user.name());
         return DONE;
     }
 
     private AccessOutcome claim(CreateFirstAdmin create) {
+        if (isClaimed) {
+            return refused(
+                    "administrator",
+                    create.name(),
+                    "the first administrator has already been created");
+        }
         isClaimed = true;
         List<String> roles = users.get(create.name()).map(User::roles).orElse(List.of());
         return put(new User(create.name(), create.passwordHash(), roles).with(User.ADMIN_ROLE));
@@ -153,8 +138,7 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
             return refused("user", user.name(), "it has the role " + role + " already");
         }
         if (user.roles().size() >= ROLES_MAX) {
-            return new AccessOutcome.Refused(
-                    new Fault.TooLarge("roles of a user", ROLES_MAX + 1L, ROLES_MAX));
+            return refused(new Fault.TooLarge("roles of a user", ROLES_MAX + 1L, ROLES_MAX));
         }
         isClaimed |= role.equals(User.ADMIN_ROLE);
         return put(user.with(role));
@@ -189,21 +173,27 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
 
     private AccessOutcome grant(Permission permission) {
         if (!view().hasRole(permission.role())) {
-            return new AccessOutcome.Refused(new Fault.NotFound("role", permission.role()));
+            return refused(new Fault.NotFound("role", permission.role()));
         }
         if (permissions.size() >= PERMISSIONS_MAX && permissions.get(permission).isEmpty()) {
-            return new AccessOutcome.Refused(
+            return refused(
                     new Fault.TooLarge("permissions", PERMISSIONS_MAX + 1L, PERMISSIONS_MAX));
         }
         permissions = permissions.with(permission, permission);
         return DONE;
     }
 
-    private static AccessOutcome unknown(String name) {
-        return new AccessOutcome.Refused(new Fault.NotFound("user", name));
+    private AccessOutcome withUser(String name, Function<User, AccessOutcome> change) {
+        return users.get(name)
+                .map(change)
+                .orElseGet(() -> refused(new Fault.NotFound("user", name)));
     }
 
     private static AccessOutcome refused(String kind, String name, String reason) {
-        return new AccessOutcome.Refused(new Fault.FailedPrecondition(kind, name, reason));
+        return refused(new Fault.FailedPrecondition(kind, name, reason));
+    }
+
+    private static AccessOutcome refused(Fault fault) {
+        return new AccessOutcome.Refused(fault);
     }
 }

@@ -256,11 +256,7 @@ public final class ConfigState {
                     ofPublication(set.publication(), "it took too long, and was cancelled"));
         }
         for (Map.Entry<ConfigKey, String> expected : set.expected().entrySet()) {
-            String found =
-                    viewOf(expected.getKey())
-                            .formal()
-                            .map(formal -> formal.content().md5())
-                            .orElse(ConfigContent.NO_MD5);
+            String found = viewOf(expected.getKey()).versionMd5(Optional.empty());
             if (!found.equals(expected.getValue())) {
                 return Optional.of(
                         new Fault.Conflict(expected.getKey(), expected.getValue(), found));
@@ -279,12 +275,7 @@ public final class ConfigState {
         }
         ConfigCommand.Expected expected = publish.expected().get();
         ConfigView before = viewOf(publish.key());
-        String found =
-                publish.gray()
-                        .map(rule -> before.gray(rule.name()).map(GrayRelease::content))
-                        .orElseGet(() -> before.formal().map(Configuration::content))
-                        .map(ConfigContent::md5)
-                        .orElse(ConfigContent.NO_MD5);
+        String found = before.versionMd5(publish.gray());
         return expected.acceptsMd5(found) && expected.acceptsMetadata(before.formal())
                 ? Optional.empty()
                 : Optional.of(new Fault.Conflict(publish.key(), expected.md5(), found));

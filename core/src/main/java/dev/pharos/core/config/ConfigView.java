@@ -106,4 +106,16 @@ public record ConfigView(
     public Optional<GrayRelease> gray(String name) {
         return grays.stream().filter(gray -> gray.rule().name().equals(name)).findFirst();
     }
+
+    /**
+     * Returns the md5 of a gray release, or of the formal version if {@code rule} is empty. Returns
+     * {@link ConfigContent#NO_MD5} if that version does not exist.
+     */
+    String versionMd5(Optional<GrayRelease.Rule> rule) {
+        Optional<ConfigContent> content =
+                rule.isPresent()
+                        ? gray(rule.get().name()).map(GrayRelease::content)
+                        : formal.map(Configuration::content);
+        return content.map(ConfigContent::md5).orElse(ConfigContent.NO_MD5);
+    }
 }

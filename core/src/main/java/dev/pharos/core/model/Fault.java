@@ -103,16 +103,12 @@ public sealed interface Fault {
     record Conflict(ConfigKey key, String expectedMd5, String foundMd5) implements Fault {
         @Override
         public String message() {
+            String config = "configuration " + key;
             if (expectedMd5.equals(foundMd5)) {
-                return "configuration " + key + ": its type or its metadata has changed";
+                return config + ": its type or its metadata has changed";
             }
-            return "configuration "
-                    + key
-                    + ": md5 is "
-                    + orNone(foundMd5)
-                    + " (expected: "
-                    + orNone(expectedMd5)
-                    + ")";
+            String expected = " (expected: " + orNone(expectedMd5) + ")";
+            return config + ": md5 is " + orNone(foundMd5) + expected;
         }
 
         private static String orNone(String md5) {

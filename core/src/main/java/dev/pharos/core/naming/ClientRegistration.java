@@ -2,6 +2,7 @@ package dev.pharos.core.naming;
 
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ClientId;
+import dev.pharos.core.naming.NamingState.Registrations.Registration;
 import java.util.List;
 import java.util.Optional;
 
@@ -146,5 +147,9 @@ final class ClientRegistration {
         }
         instances = instances.stream().map(instance -> instance.withHealthy(healthy)).toList();
         return true;
+    }
+
+    Registration toRegistration(ClientId client) {
+        return new Registration(client, sendsHeartbeats, instances, order);
     }
 }

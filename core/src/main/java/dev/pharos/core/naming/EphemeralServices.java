@@ -10,6 +10,8 @@ import dev.pharos.core.naming.EphemeralCommand.Disconnect;
 import dev.pharos.core.naming.EphemeralCommand.Register;
 import dev.pharos.core.naming.EphemeralCommand.Renew;
 import dev.pharos.core.naming.EphemeralCommand.Sweep;
+import dev.pharos.core.naming.NamingState.Registrations.Registration;
+import dev.pharos.core.naming.NamingState.Registrations.ServiceRegistrations;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,7 +105,7 @@ public final class EphemeralServices {
             }
         }
 
-        List<ClientId> at(ServiceName name, Set<Instance.Address> places) {
+        List<ClientId> at(ServiceName name, List<Instance.Address> places) {
             var addresses = all.getOrDefault(name, new TreeMap<>());
             TreeSet<ClientId> clients = new TreeSet<>();
             for (Instance.Address place : places) {
@@ -156,18 +158,14 @@ public final class EphemeralServices {
         return after.map(last -> names.tailSet(last, false).stream()).orElseGet(names::stream);
     }
 
-    List<NamingState.Registrations.ServiceRegistrations> registrations() {
+    List<ServiceRegistrations> registrations() {
         return services.values().stream()
                 .filter(service -> !service.ephemeral.isEmpty())
-                .map(
-                        service ->
-                                new NamingState.Registrations.ServiceRegistrations(
-                                        service.name, service.registrations()))
+                .map(service -> new ServiceRegistrations(service.name, service.registrations()))
                 .toList();
     }
 
-    private ClientRegistration of(
-            NamingState.Registrations.Registration registration, long heardMillis) {
+    private ClientRegistration of(Registration registration, long heardMillis) {
         lastOrder = Math.max(lastOrder, registration.order());
         return new ClientRegistration(
                 registration.instances(),
@@ -243,16 +241,8 @@ public final class EphemeralServices {
     }
 
     /** Returns the registration of a client for a service. */
-    public Optional<NamingState.Registrations.Registration> findRegistration(
-            ServiceName name, ClientId client) {
-        return find(name, client)
-                .map(
-                        registration ->
-                                new NamingState.Registrations.Registration(
-                                        client,
-                                        registration.sendsHeartbeats,
-                                        registration.instances,
-                                        registration.order));
+    public Optional<Registration> findRegistration(ServiceName name, ClientId client) {
+        return find(name, client).map(registration -> registration.toRegistration(client));
     }
 
     /**
@@ -261,7 +251,7 @@ public final class EphemeralServices {
      */
     public void adoptRemote(
             ServiceName name,
-            NamingState.Registrations.Registration registration,
+            Registration registration,
             NamingState.RegistrationStatus visibility,
             long atMillis) {
         ServiceState service = service(name);
@@ -366,20 +356,17 @@ public final class EphemeralServices {
      */
     public List<PublishedService> published() {
         List<PublishedService> published = new ArrayList<>();
-        servicesByClient.forEach(
-                (client, names) -> {
-                    for (ServiceName name : names) {
-                        find(name, client)
-                                .map(
-                                        registration ->
-                                                new PublishedService(
-                                                        client,
-                                                        name,
-                                                        registration.instances,
-                                                        registration.lastHeardMillis))
-                                .ifPresent(published::add);
-                    }
-                });
+        for (var entry : servicesByClient.entrySet()) {
+            ClientId client = entry.getKey();
+            for (ServiceName name : entry.getValue()) {
+                find(name, client)
+                        .map(
+                                one ->
+                                        new PublishedService(
+                                                client, name, one.instances, one.lastHeardMillis))
+                        .ifPresent(published::add);
+            }
+        }
         return published;
     }
 
@@ -413,10 +400,7 @@ public final class EphemeralServices {
         publish(service, register.client(), registration);
         registrationListener.changed(service.name, register.client(), false);
         noteReturn(service, register.instances(), register.atMillis());
-        if (!orphans.isEmpty()
-                && removeOrphans(
-                        service.name,
-                        register.instances().stream().map(Instance::address).toList())) {
+        if (!orphans.isEmpty() && removeOrphans(service.name, addresses(register.instances()))) {
             registration.reconnectedMillis = register.atMillis();
         }
         return NamingOutcome.DONE;
@@ -443,9 +427,7 @@ public final class EphemeralServices {
         if (orphans.isEmpty()) {
             return Stream.empty();
         }
-        TreeSet<Instance.Address> addresses = new TreeSet<>();
-        instances.forEach(instance -> addresses.add(instance.address()));
-        return orphans.at(service.name, addresses).stream()
+        return orphans.at(service.name, addresses(instances)).stream()
                 .flatMap(client -> Stream.ofNullable(service.ephemeral.get(client)));
     }
 
@@ -474,10 +456,9 @@ public final class EphemeralServices {
         if (registration.isOrphaned()) {
             orphans.add(service.name, client, registration.instances);
         }
-        if (isSame && !service.isShared(registration)) {
-            return;
+        if (!isSame || service.isShared(registration)) {
+            changed.add(service.name);
         }
-        changed.add(service.name);
     }
 
     /**
@@ -539,7 +520,7 @@ public final class EphemeralServices {
             return false;
         }
         TreeSet<Instance.Address> gone = new TreeSet<>(addresses);
-        List<ClientId> clients = orphans.at(name, gone);
+        List<ClientId> clients = orphans.at(name, addresses);
         for (ClientId client : clients) {
             ClientRegistration before = service.ephemeral.get(client);
             if (before != null) {
@@ -649,5 +630,9 @@ public final class EphemeralServices {
                                         && !other.unconfirmed
                                         && !other.sendsHeartbeats
                                         && other.looksLike(left));
+    }
+
+    private static List<Instance.Address> addresses(List<Instance> instances) {
+        return instances.stream().map(Instance::address).toList();
     }
 }

@@ -1,7 +1,10 @@
 package dev.pharos.core.naming;
 
+import dev.pharos.core.model.CommaList;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -28,7 +31,10 @@ public record InstanceFilter(String clusters, boolean healthyOnly) {
 
     public Selected of(ServiceView view) {
         List<Instance> chosen = new ArrayList<>(view.instances().size());
-        TreeSet<String> names = clusterNames();
+        Set<String> names =
+                clusters.isBlank()
+                        ? Collections.emptySet()
+                        : new TreeSet<>(CommaList.parse(clusters));
         int healthy = 0;
         for (Instance instance : view.instances()) {
             if (instance.enabled()
@@ -48,17 +54,5 @@ public record InstanceFilter(String clusters, boolean healthyOnly) {
             chosen.replaceAll(instance -> instance.withHealthy(true));
         }
         return new Selected(chosen, isProtected);
-    }
-
-    private TreeSet<String> clusterNames() {
-        TreeSet<String> names = new TreeSet<>();
-        if (!clusters.isBlank()) {
-            for (String cluster : clusters.split(",", -1)) {
-                if (!cluster.isBlank()) {
-                    names.add(cluster.strip());
-                }
-            }
-        }
-        return names;
     }
 }

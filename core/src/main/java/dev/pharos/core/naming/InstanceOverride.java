@@ -2,9 +2,11 @@ package dev.pharos.core.naming;
 
 import dev.pharos.core.memory.MemorySize;
 import java.util.Collections;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * The changes that an operator has made to an instance. They take precedence over the values that
@@ -66,5 +68,11 @@ public record InstanceOverride(
 
     public InstanceOverride withMetadata(NavigableMap<String, String> metadata) {
         return new InstanceOverride(enabled, weight, metadata);
+    }
+
+    InstanceOverride changeMetadata(Consumer<Map<String, String>> change) {
+        NavigableMap<String, String> changed = new TreeMap<>(metadata);
+        change.accept(changed);
+        return withMetadata(changed);
     }
 }

@@ -1,5 +1,6 @@
 package dev.pharos.core.naming;
 
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -116,11 +117,6 @@ public enum NamingSetting {
 
     /** Finds a setting by its name in the API. */
     public static Optional<NamingSetting> find(String wireName) {
-        for (NamingSetting one : values()) {
-            if (one.wireName.equals(wireName)) {
-                return Optional.of(one);
-            }
-        }
-        return Optional.empty();
+        return Arrays.stream(values()).filter(one -> one.wireName.equals(wireName)).findFirst();
     }
 }

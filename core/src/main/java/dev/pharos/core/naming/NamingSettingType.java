@@ -1,6 +1,6 @@
 package dev.pharos.core.naming;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -84,14 +84,8 @@ enum NamingSettingType {
         if (text.isBlank()) {
             return Optional.of("");
         }
-        List<String> limits = new ArrayList<>();
-        for (String part : text.split(",", -1)) {
-            String limit = part.strip();
-            if (!LIMIT.matcher(limit).matches()) {
-                return Optional.empty();
-            }
-            limits.add(limit);
-        }
-        return Optional.of(String.join(",", limits));
+        List<String> limits = Arrays.stream(text.split(",", -1)).map(String::strip).toList();
+        boolean isValid = limits.stream().allMatch(LIMIT.asMatchPredicate());
+        return isValid ? Optional.of(String.join(",", limits)) : Optional.empty();
     }
 }

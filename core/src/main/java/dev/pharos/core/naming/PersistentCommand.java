@@ -173,6 +173,13 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
             Optional<Double> weight,
             Optional<NavigableMap<String, String>> metadata)
             implements OfService {
+        InstanceOverride applyTo(InstanceOverride before) {
+            return new InstanceOverride(
+                    enabled.or(before::enabled),
+                    weight.or(before::weight),
+                    metadata.orElse(before.metadata()));
+        }
+
         @Override
         public long bytes() {
             return ServiceState.bytes(service)

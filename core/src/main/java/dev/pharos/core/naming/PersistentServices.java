@@ -6,6 +6,7 @@ import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.NamingState.Snapshot.DurableService;
 import dev.pharos.core.naming.PersistentCommand.AdjustOverride;
 import dev.pharos.core.naming.PersistentCommand.ChangeSetting;
 import dev.pharos.core.naming.PersistentCommand.CreateService;
@@ -20,12 +21,14 @@ import dev.pharos.core.naming.PersistentCommand.Unpersist;
 import dev.pharos.core.naming.PersistentCommand.UpdateCluster;
 import dev.pharos.core.naming.PersistentCommand.UpdateService;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The durable part of a {@link NamingState}. It applies committed commands. */
 final class PersistentServices {
@@ -60,32 +63,15 @@ final class PersistentServices {
             case OverrideInstances change ->
                     changeOverrides(change.service(), change.targets(), _ -> change.override());
             case AdjustOverride adjust ->
-                    changeOverrides(
-                            adjust.service(),
-                            List.of(adjust.target()),
-                            before ->
-                                    new InstanceOverride(
-                                            adjust.enabled().or(before::enabled),
-                                            adjust.weight().or(before::weight),
-                                            adjust.metadata().orElse(before.metadata())));
+                    changeOverrides(adjust.service(), List.of(adjust.target()), adjust::applyTo);
             case MergeMetadata merge ->
-                    changeOverrides(
-                            merge.service(),
-                            merge.targets(),
-                            before -> {
-                                NavigableMap<String, String> now = new TreeMap<>(before.metadata());
-                                now.putAll(merge.metadata());
-                                return before.withMetadata(now);
-                            });
+                    changeMetadata(
+                            merge.service(), merge.targets(), all -> all.putAll(merge.metadata()));
             case DropMetadata drop ->
-                    changeOverrides(
+                    changeMetadata(
                             drop.service(),
                             drop.targets(),
-                            before -> {
-                                NavigableMap<String, String> now = new TreeMap<>(before.metadata());
-                                drop.keys().forEach(now::remove);
-                                return before.withMetadata(now);
-                            });
+                            all -> drop.keys().forEach(all::remove));
             case RemoveOverrides remove -> {
                 removeOverrides(remove);
                 yield NamingOutcome.DONE;
@@ -109,33 +95,23 @@ final class PersistentServices {
     }
 
     NamingState.Snapshot snapshot() {
+        Stream<ServiceState> durable = services.values().stream().filter(ServiceState::isDurable);
         return new NamingState.Snapshot(
-                services.values().stream()
-                        .filter(ServiceState::isDurable)
-                        .map(
-                                service ->
-                                        new NamingState.Snapshot.DurableService(
-                                                service.name,
-                                                service.created,
-                                                Optional.ofNullable(service.definition()),
-                                                List.copyOf(service.persistent.values()),
-                                                service.overrides.toMap()))
-                        .toList(),
-                settings.durable());
+                durable.map(ServiceState::durable).toList(), settings.durable());
     }
 
     void restore(NamingState.Snapshot snapshot) {
         settings.restore(snapshot.settings());
         for (ServiceState service : List.copyOf(services.values())) {
             if (service.isDurable()) {
-                service.restore(new NamingState.Snapshot.DurableService(service.name));
+                service.restore(new DurableService(service.name));
                 changed.add(service.name);
             }
             if (service.isDisposable()) {
                 services.remove(service.name);
             }
         }
-        for (NamingState.Snapshot.DurableService durable : snapshot.services()) {
+        for (DurableService durable : snapshot.services()) {
             service(durable.name()).restore(durable);
             changed.add(durable.name());
         }
@@ -211,6 +187,13 @@ final class PersistentServices {
         return markChanged(update.service());
     }
 
+    private NamingOutcome changeMetadata(
+            ServiceName name,
+            List<Instance.Address> targets,
+            Consumer<Map<String, String>> change) {
+        return changeOverrides(name, targets, before -> before.changeMetadata(change));
+    }
+
     private NamingOutcome changeOverrides(
             ServiceName name,
             Iterable<Instance.Address> targets,
@@ -235,14 +218,12 @@ final class PersistentServices {
         if (service == null) {
             return;
         }
-        remove.expected()
-                .forEach(
-                        (at, override) -> {
-                            if (service.findOverride(at).equals(override)) {
-                                service.setOverride(at, InstanceOverride.NONE);
-                                changed.add(remove.service());
-                            }
-                        });
+        for (var expected : remove.expected().entrySet()) {
+            if (service.findOverride(expected.getKey()).equals(expected.getValue())) {
+                service.setOverride(expected.getKey(), InstanceOverride.NONE);
+                changed.add(remove.service());
+            }
+        }
     }
 
     private NamingOutcome markHealth(MarkHealth mark) {

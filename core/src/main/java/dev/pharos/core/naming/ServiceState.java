@@ -6,6 +6,8 @@ import dev.pharos.core.memory.MemoryTotal;
 import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.NamingState.Registrations.Registration;
+import dev.pharos.core.naming.NamingState.Snapshot.DurableService;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -116,7 +118,7 @@ final class ServiceState {
     }
 
     /** Replaces the durable state. */
-    void restore(NamingState.Snapshot.DurableService durable) {
+    void restore(DurableService durable) {
         created = durable.created();
         setDefinition(durable.definition().orElse(null));
         persistent.clear();
@@ -179,17 +181,10 @@ final class ServiceState {
     }
 
     /** Returns the registrations of all clients, from the oldest to the newest. */
-    List<NamingState.Registrations.Registration> registrations() {
-        List<NamingState.Registrations.Registration> all = new ArrayList<>(ephemeral.size());
-        ephemeral.forEach(
-                (client, registration) ->
-                        all.add(
-                                new NamingState.Registrations.Registration(
-                                        client,
-                                        registration.sendsHeartbeats,
-                                        registration.instances,
-                                        registration.order)));
-        all.sort(Comparator.comparingLong(NamingState.Registrations.Registration::order));
+    List<Registration> registrations() {
+        List<Registration> all = new ArrayList<>(ephemeral.size());
+        ephemeral.forEach((client, registration) -> all.add(registration.toRegistration(client)));
+        all.sort(Comparator.comparingLong(Registration::order));
         return all;
     }
 
@@ -336,5 +331,11 @@ final class ServiceState {
     private boolean isPersistent(Instance ephemeral) {
         Instance there = persistent.get(ClientId.address(ephemeral.ip(), ephemeral.port(), false));
         return there != null && there.address().equals(ephemeral.address());
+    }
+
+    DurableService durable() {
+        List<Instance> instances = List.copyOf(persistent.values());
+        return new DurableService(
+                name, created, Optional.ofNullable(definition), instances, overrides.toMap());
     }
 }

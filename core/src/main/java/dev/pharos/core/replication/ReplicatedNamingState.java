@@ -183,11 +183,11 @@ public final class ReplicatedNamingState {
         List<Delta> writes = new ArrayList<>();
         while (!changed.isEmpty()) {
             RegistrationKey key = changed.pollFirstEntry().getKey();
+            Optional<Registration> now = registrationOf(key);
             writes.add(
-                    naming.ephemeral()
-                            .findRegistration(key.service(), key.client())
-                            .<Delta>map(now -> new Delta.Put(ReplicatedEntry.untagged(key, now)))
-                            .orElseGet(() -> Delta.Removal.untagged(key)));
+                    now.isPresent()
+                            ? new Delta.Put(ReplicatedEntry.untagged(key, now.get()))
+                            : Delta.Removal.untagged(key));
         }
         return writes;
     }
@@ -217,14 +217,11 @@ public final class ReplicatedNamingState {
         if (incarnation != null) {
             return new EphemeralSnapshot(map.stateFor(new VersionVector()), refMillis);
         }
-        NamingState.Registrations registrations = naming.registrations();
         List<ReplicatedEntry> all = new ArrayList<>();
-        for (NamingState.Registrations.ServiceRegistrations service : registrations.services()) {
+        for (var service : naming.registrations().services()) {
             for (Registration registration : service.registrations()) {
-                all.add(
-                        ReplicatedEntry.untagged(
-                                new RegistrationKey(service.name(), registration.client()),
-                                registration));
+                RegistrationKey key = new RegistrationKey(service.name(), registration.client());
+                all.add(ReplicatedEntry.untagged(key, registration));
             }
         }
         return new EphemeralSnapshot(
@@ -252,17 +249,12 @@ public final class ReplicatedNamingState {
             map.all().forEach(entry -> show(entry, true, atMillis));
             naming.ephemeral().skipOrders(COUNT_LEAP);
         } else {
-            ephemeralSnapshot.state().entries().stream()
-                    .filter(entry -> !entry.value().gone())
-                    .forEach(
-                            entry ->
-                                    naming.ephemeral()
-                                            .adoptRemote(
-                                                    entry.key().service(),
-                                                    entry.value().registration(),
-                                                    new NamingState.RegistrationStatus(
-                                                            true, false, true, false),
-                                                    atMillis));
+            var status = new NamingState.RegistrationStatus(true, false, true, false);
+            for (ReplicatedEntry entry : ephemeralSnapshot.state().entries()) {
+                if (!entry.value().gone()) {
+                    adopt(entry, status, atMillis);
+                }
+            }
         }
     }
 
@@ -438,8 +430,7 @@ public final class ReplicatedNamingState {
     }
 
     private void writeChanges(RegistrationKey key, boolean silent, long atMillis) {
-        Optional<Registration> now =
-                naming.ephemeral().findRegistration(key.service(), key.client());
+        Optional<Registration> now = registrationOf(key);
         Optional<ReplicatedEntry> before = map.find(key);
         if (now.isPresent()) {
             write(key, now.get(), before);
@@ -482,9 +473,7 @@ public final class ReplicatedNamingState {
         RegistrationKey key = change.key();
         boolean isLive =
                 change.before().filter(this::isConnectedHere).isPresent()
-                        && naming.ephemeral()
-                                .findRegistration(key.service(), key.client())
-                                .isPresent();
+                        && registrationOf(key).isPresent();
         if (change.after().isEmpty()) {
             if (isLive) {
                 map.put(key, change.before().orElseThrow().value());
@@ -538,16 +527,19 @@ public final class ReplicatedNamingState {
         if (!value.registration().sendsHeartbeats()) {
             home = presences.computeIfAbsent(value.home(), one -> presence(one, Presence.AWAY));
         }
-        naming.ephemeral()
-                .adoptRemote(
-                        entry.key().service(),
-                        value.registration(),
-                        new NamingState.RegistrationStatus(
-                                restored || home != Presence.PRESENT,
-                                value.gone() || home == Presence.HIDDEN,
-                                value.home().node().equals(incarnation().node()),
-                                value.home().boot() == ENDED_BOOT),
-                        atMillis);
+        var status =
+                new NamingState.RegistrationStatus(
+                        restored || home != Presence.PRESENT,
+                        value.gone() || home == Presence.HIDDEN,
+                        value.home().node().equals(incarnation().node()),
+                        value.home().boot() == ENDED_BOOT);
+        adopt(entry, status, atMillis);
+    }
+
+    private void adopt(
+            ReplicatedEntry entry, NamingState.RegistrationStatus status, long atMillis) {
+        Registration registration = entry.value().registration();
+        naming.ephemeral().adoptRemote(entry.key().service(), registration, status, atMillis);
     }
 
     /**
@@ -572,5 +564,9 @@ public final class ReplicatedNamingState {
     private boolean isLongGone(RegistrationKey key, long sinceMillis) {
         return linkedMillis < sinceMillis
                 && naming.ephemeral().isSilentSince(key.service(), key.client(), sinceMillis);
+    }
+
+    private Optional<Registration> registrationOf(RegistrationKey key) {
+        return naming.ephemeral().findRegistration(key.service(), key.client());
     }
 }

@@ -72,12 +72,7 @@ public final class VersionVector {
                 seenRanges.add(new SeenRange(new NodeIncarnation(node, first - 1), ALL, List.of()));
             }
             boots.forEach(
-                    (boot, seenWrites) ->
-                            seenRanges.add(
-                                    new SeenRange(
-                                            new NodeIncarnation(node, boot),
-                                            seenWrites.upTo,
-                                            List.copyOf(seenWrites.beyond))));
+                    (boot, seen) -> seenRanges.add(seen.range(new NodeIncarnation(node, boot))));
             return seenRanges;
         }
     }
@@ -98,6 +93,10 @@ public final class VersionVector {
             otherBeyond.forEach(beyond::add);
             beyond.headSet(upTo, true).clear();
             absorbConsecutive();
+        }
+
+        SeenRange range(NodeIncarnation incarnation) {
+            return new SeenRange(incarnation, upTo, List.copyOf(beyond));
         }
 
         private void absorbConsecutive() {
@@ -151,12 +150,12 @@ public final class VersionVector {
         return other.seenRanges().stream().allMatch(this::covers);
     }
 
-    private boolean covers(SeenRange seenRange) {
-        return seenRange.upTo() == ALL
-                || (upTo(seenRange.incarnation()) >= seenRange.upTo()
-                        && seenRange.beyond().stream()
-                                .allMatch(
-                                        seq -> covers(new WriteId(seenRange.incarnation(), seq))));
+    private boolean covers(SeenRange range) {
+        NodeIncarnation incarnation = range.incarnation();
+        return range.upTo() == ALL
+                || (upTo(incarnation) >= range.upTo()
+                        && range.beyond().stream()
+                                .allMatch(seq -> covers(new WriteId(incarnation, seq))));
     }
 
     /** Returns whether both vectors contain the same writes, ignoring compacted incarnations. */
@@ -221,13 +220,7 @@ public final class VersionVector {
                             known.contains(node)
                                     ? nodeVersions.newest()
                                     : nodeVersions.newest() + 1;
-                    boolean level =
-                            others.stream()
-                                    .allMatch(
-                                            other ->
-                                                    covers(other.before(node, end))
-                                                            && other.covers(before(node, end)));
-                    if (level) {
+                    if (others.stream().allMatch(other -> agreesBefore(other, node, end))) {
                         nodeVersions.begin(end);
                     }
                 });
@@ -278,5 +271,9 @@ public final class VersionVector {
     @Override
     public String toString() {
         return seenRanges().toString();
+    }
+
+    private boolean agreesBefore(VersionVector other, NodeId node, long boot) {
+        return covers(other.before(node, boot)) && other.covers(before(node, boot));
     }
 }

@@ -80,9 +80,9 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
                 yield set(view);
             }
             case ReviewCommand.ReplaceContents replace -> {
-                view.requests()
-                        .values()
-                        .forEach(one -> view = view.with(one.map(replace.replacements())));
+                for (ChangeRequest one : view.requests().values()) {
+                    view = view.with(one.map(replace.replacements()));
+                }
                 yield set(view);
             }
             case Protect protect -> set(view.with(protect.protection()));
@@ -101,16 +101,7 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
 
     private ReviewOutcome create(Create create) {
         long id = view.counters().request() + 1;
-        ReviewOutcome stored =
-                grow(
-                        new ChangeRequest(
-                                id,
-                                create.namespace(),
-                                Status.OPEN,
-                                1,
-                                create.proposal(),
-                                create.reverts(),
-                                List.of(event(Kind.CREATED, create.by(), ""))));
+        ReviewOutcome stored = grow(created(id, create));
         if (stored.refusal().isPresent()) {
             return stored;
         }
@@ -126,13 +117,10 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
             return refused(
                     request, "a rollback cannot be revised; withdraw it and create a new request");
         }
+        RequestEvent event = event(Kind.REVISED, revise.by(), "");
         return unless(request, Status.OPEN, Status.APPROVED, Status.REJECTED)
                 .or(() -> unlessAt(request, revise.revision()))
-                .orElseGet(
-                        () ->
-                                grow(
-                                        request.revised(revise.proposal())
-                                                .with(event(Kind.REVISED, revise.by(), ""))));
+                .orElseGet(() -> grow(request.revised(revise.proposal()).with(event)));
     }
 
     private ReviewOutcome comment(ChangeRequest request, Comment comment) {
@@ -140,10 +128,8 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
         if (comments >= COMMENTS_MAX) {
             return refused(new Fault.TooLarge("comments of a request", comments + 1, COMMENTS_MAX));
         }
-        return grow(
-                request.with(
-                        new RequestEvent(
-                                Kind.COMMENTED, comment.by(), comment.text(), comment.place())));
+        var event = new RequestEvent(Kind.COMMENTED, comment.by(), comment.text(), comment.place());
+        return grow(request.with(event));
     }
 
     private ReviewOutcome approve(ChangeRequest request, Approve approve) {
@@ -189,14 +175,8 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
         ReviewView before = view;
         ReviewOutcome outcome = create(both.create());
         if (outcome instanceof ReviewOutcome.Done(long id, _)) {
-            outcome =
-                    change(
-                            id,
-                            request ->
-                                    begin(
-                                            request.with(Status.WITHDRAWN),
-                                            both.isExempt(),
-                                            both.by()));
+            ChangeRequest request = view.requests().get(id).orElseThrow();
+            outcome = begin(request.with(Status.WITHDRAWN), both.isExempt(), both.by());
         }
         if (outcome.refusal().isPresent()) {
             view = before;
@@ -278,16 +258,11 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
             }
         }
         if (kept.size() > REQUESTS_MAX || bytes > BYTES_MAX) {
+            String limit = REQUESTS_MAX + " requests or " + (BYTES_MAX >> 20) + " MB";
+            String reason = "they would exceed " + limit + "; publish or withdraw some of them";
             return refused(
                     new Fault.FailedPrecondition(
-                            Topic.REQUEST,
-                            "change requests",
-                            "that are pending",
-                            "they would exceed the limit of "
-                                    + REQUESTS_MAX
-                                    + " requests or "
-                                    + (BYTES_MAX >> 20)
-                                    + " MB; publish or withdraw some of them"));
+                            Topic.REQUEST, "change requests", "that are pending", reason));
         }
         return set(view.with(kept));
     }
@@ -300,16 +275,11 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
     }
 
     private static Optional<ReviewOutcome> unlessAt(ChangeRequest request, int revision) {
-        return request.revision() == revision
-                ? Optional.empty()
-                : Optional.of(
-                        refused(
-                                request,
-                                "it is at revision "
-                                        + request.revision()
-                                        + ", not "
-                                        + revision
-                                        + "; review the current revision and try again"));
+        if (request.revision() == revision) {
+            return Optional.empty();
+        }
+        String reason = "it is at revision " + request.revision() + ", not " + revision;
+        return Optional.of(refused(request, reason + "; review the current revision first"));
     }
 
     private static RequestEvent event(Kind kind, AuditStamp by, String text) {
@@ -328,5 +298,17 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
 
     private static ReviewOutcome refused(Fault fault) {
         return new ReviewOutcome.Refused(fault);
+    }
+
+    private static ChangeRequest created(long id, Create create) {
+        List<RequestEvent> events = List.of(event(Kind.CREATED, create.by(), ""));
+        return new ChangeRequest(
+                id,
+                create.namespace(),
+                Status.OPEN,
+                1,
+                create.proposal(),
+                create.reverts(),
+                events);
     }
 }

@@ -3,10 +3,10 @@ package dev.pharos.core.review;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.memory.ImmutableTreeMap;
 import dev.pharos.core.model.Namespace;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * An immutable view of the change requests and the safeguards of namespaces.
@@ -84,16 +84,14 @@ public record ReviewView(
 
     /** Returns the protections and the syntax checks of all namespaces. */
     public List<Safeguard> safeguards() {
-        return Stream.concat(
-                        protections.values().stream()
-                                .map(
-                                        one ->
-                                                new Safeguard(
-                                                        Safeguard.Kind.PROTECTION,
-                                                        one.namespace())),
-                        syntaxChecked.values().stream()
-                                .map(one -> new Safeguard(Safeguard.Kind.SYNTAX_CHECK, one)))
-                .toList();
+        List<Safeguard> all = new ArrayList<>();
+        for (Protection protection : protections.values()) {
+            all.add(new Safeguard(Safeguard.Kind.PROTECTION, protection.namespace()));
+        }
+        syntaxChecked
+                .values()
+                .forEach(one -> all.add(new Safeguard(Safeguard.Kind.SYNTAX_CHECK, one)));
+        return List.copyOf(all);
     }
 
     public boolean isProtected(Namespace namespace) {

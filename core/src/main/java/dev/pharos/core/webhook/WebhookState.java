@@ -153,26 +153,16 @@ public final class WebhookState implements Subject.State<WebhookCommand, Webhook
     private void dequeue(String name, long upTo) {
         for (Queued one : view.waiting(name)) {
             if (one.number() <= upTo) {
-                view =
-                        view.with(
-                                new Queued(
-                                        one.number(),
-                                        one.event(),
-                                        without(one.recipients(), name)));
+                List<String> recipients = without(one.recipients(), name);
+                view = view.with(new Queued(one.number(), one.event(), recipients));
             }
         }
     }
 
     private void update(String name, UnaryOperator<DeliveryStatus> change) {
-        view.entries()
-                .get(name)
-                .ifPresent(
-                        one ->
-                                view =
-                                        view.with(
-                                                new Entry(
-                                                        one.webhook(),
-                                                        change.apply(one.status()))));
+        Optional<Entry> entry = view.entries().get(name);
+        entry.ifPresent(
+                one -> view = view.with(new Entry(one.webhook(), change.apply(one.status()))));
     }
 
     private static List<String> without(List<String> names, String name) {

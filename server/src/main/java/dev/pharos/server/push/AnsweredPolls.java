@@ -111,11 +111,9 @@ public final class AnsweredPolls {
 
     private void sweep() {
         sweptNanos = runtime.nanos();
-        answers.values()
-                .forEach(
-                        own ->
-                                own.removeIf(
-                                        answer -> sweptNanos - answer.atNanos() > KEPT.toNanos()));
+        for (Deque<Answer> own : answers.values()) {
+            own.removeIf(answer -> sweptNanos - answer.atNanos() > KEPT.toNanos());
+        }
         answers.values().removeIf(Deque::isEmpty);
         size = answers.values().stream().mapToInt(Deque::size).sum();
     }

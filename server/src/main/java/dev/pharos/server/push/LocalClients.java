@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -48,16 +49,9 @@ public final class LocalClients implements ClientDirectory {
 
     @Override
     public CompletionStage<List<SubscribedClient>> subscribers(ServiceName service) {
-        return dispatcher
-                .subscriptions(service)
-                .thenApply(
-                        all ->
-                                all.stream()
-                                        .map(
-                                                one ->
-                                                        new SubscribedClient(
-                                                                one.subscriber(), one.clusters()))
-                                        .toList());
+        return mapEach(
+                dispatcher.subscriptions(service),
+                one -> new SubscribedClient(one.subscriber(), one.clusters()));
     }
 
     @Override
@@ -76,16 +70,9 @@ public final class LocalClients implements ClientDirectory {
 
     @Override
     public CompletionStage<List<ListeningClient>> listeningClients(ConfigKey key) {
-        return dispatcher
-                .watchers(key)
-                .thenApply(
-                        channels ->
-                                channels.stream()
-                                        .map(
-                                                one ->
-                                                        new ListeningClient(
-                                                                one.subscriber(), one.md5(key)))
-                                        .toList());
+        return mapEach(
+                dispatcher.watchers(key),
+                one -> new ListeningClient(one.subscriber(), one.md5(key)));
     }
 
     @Override
@@ -110,50 +97,38 @@ public final class LocalClients implements ClientDirectory {
     @Override
     public CompletionStage<Integer> relocate(List<Relocation> plan) {
         NodeAddress here = connections.load().node();
-        return CompletableFuture.completedStage(
-                connections.relocate(
-                        plan.stream()
-                                .filter(relocation -> relocation.from().equals(here))
-                                .toList()));
+        List<Relocation> own = plan.stream().filter(one -> one.from().equals(here)).toList();
+        return CompletableFuture.completedStage(connections.relocate(own));
     }
 
     @Override
     public CompletionStage<List<Program>> programs(String search) {
-        return dispatcher
-                .clients()
-                .thenApply(
-                        subscribed ->
-                                Stream.concat(subscribed.stream(), connections.clients().stream())
-                                        .map(Program::of)
-                                        .distinct()
-                                        .filter(
-                                                one ->
-                                                        one.ip().contains(search)
-                                                                || one.app().contains(search))
-                                        .toList());
+        return dispatcher.clients().thenApply(subscribed -> programs(subscribed, search));
+    }
+
+    private List<Program> programs(List<Subscriber> subscribed, String search) {
+        return Stream.concat(subscribed.stream(), connections.clients().stream())
+                .map(Program::of)
+                .distinct()
+                .filter(one -> one.ip().contains(search) || one.app().contains(search))
+                .toList();
     }
 
     @Override
     public CompletionStage<List<ClientInterests>> interests(List<String> ips) {
         Set<String> wanted = Set.copyOf(ips);
-        return dispatcher
-                .interests(wanted)
-                .thenApply(
-                        interested -> {
-                            Map<String, ClientInterests> found = new LinkedHashMap<>();
-                            interested.forEach(one -> found.put(one.client().id(), one));
-                            connections.clients().stream()
-                                    .filter(client -> wanted.contains(client.ip()))
-                                    .forEach(
-                                            client ->
-                                                    found.putIfAbsent(
-                                                            client.id(), withoutInterests(client)));
-                            return List.copyOf(found.values());
-                        });
+        return dispatcher.interests(wanted).thenApply(found -> withIdleClients(found, wanted));
     }
 
-    private static ClientInterests withoutInterests(Subscriber client) {
-        return new ClientInterests(client, List.of(), Map.of());
+    private List<ClientInterests> withIdleClients(List<ClientInterests> active, Set<String> ips) {
+        Map<String, ClientInterests> found = new LinkedHashMap<>();
+        active.forEach(one -> found.put(one.client().id(), one));
+        for (Subscriber client : connections.clients()) {
+            if (ips.contains(client.ip())) {
+                found.putIfAbsent(client.id(), new ClientInterests(client, List.of(), Map.of()));
+            }
+        }
+        return List.copyOf(found.values());
     }
 
     @Override
@@ -165,5 +140,10 @@ public final class LocalClients implements ClientDirectory {
     @Override
     public CompletionStage<List<NodeResources>> resources() {
         return CompletableFuture.completedStage(resources.get());
+    }
+
+    private static <A, B> CompletionStage<List<B>> mapEach(
+            CompletionStage<List<A>> stage, Function<A, B> mapping) {
+        return stage.thenApply(all -> all.stream().map(mapping).toList());
     }
 }

@@ -162,9 +162,7 @@ public final class PushDispatcher {
         request(
                 () -> {
                     WatchedService watched = services.computeIfAbsent(service, this::createWatched);
-                    ClientSubscriptions interest =
-                            clientSubscriptions.computeIfAbsent(
-                                    channel, _ -> new ClientSubscriptions());
+                    ClientSubscriptions interest = subscriptionsOf(channel);
                     interest.services.add(service);
                     if (watched.subscribe(channel, clusters, current)) {
                         addBytes(interest, SUBSCRIPTION_BYTES + clusters.length());
@@ -215,9 +213,7 @@ public final class PushDispatcher {
         request(
                 () -> {
                     configs.computeIfAbsent(key, this::createWatched).watch(channel);
-                    ClientSubscriptions interest =
-                            clientSubscriptions.computeIfAbsent(
-                                    channel, _ -> new ClientSubscriptions());
+                    ClientSubscriptions interest = subscriptionsOf(channel);
                     if (interest.configs.add(key)) {
                         addBytes(interest, LISTENER_BYTES);
                     }
@@ -385,11 +381,7 @@ public final class PushDispatcher {
 
     /** Returns the listeners of a configuration. */
     public CompletionStage<List<PushChannel>> watchers(ConfigKey key) {
-        return query(
-                () -> {
-                    WatchedConfig watched = configs.get(key);
-                    return watched == null ? List.of() : watched.watchers();
-                });
+        return query(() -> watchersOf(key));
     }
 
     public AnsweredPolls answeredPolls() {
@@ -405,21 +397,16 @@ public final class PushDispatcher {
                 () -> {
                     List<Listener> all = new ArrayList<>(answeredPolls.away(Set.copyOf(keys)));
                     for (ConfigKey key : keys) {
-                        WatchedConfig watched = configs.get(key);
-                        for (PushChannel channel :
-                                watched == null ? List.<PushChannel>of() : watched.watchers()) {
-                            all.add(
-                                    new Listener(
-                                            key,
-                                            channel.subscriber(),
-                                            channel.md5(key),
-                                            channel.hasReturned(key)
-                                                    ? Listener.Presence.RETURNED
-                                                    : Listener.Presence.WAITING));
-                        }
+                        watchersOf(key).forEach(channel -> all.add(listener(key, channel)));
                     }
                     return all;
                 });
+    }
+
+    private static Listener listener(ConfigKey key, PushChannel channel) {
+        var presence =
+                channel.hasReturned(key) ? Listener.Presence.RETURNED : Listener.Presence.WAITING;
+        return new Listener(key, channel.subscriber(), channel.md5(key), presence);
     }
 
     /**
@@ -530,5 +517,14 @@ public final class PushDispatcher {
         if (interest.isEmpty()) {
             clientSubscriptions.remove(channel);
         }
+    }
+
+    private List<PushChannel> watchersOf(ConfigKey key) {
+        WatchedConfig watched = configs.get(key);
+        return watched == null ? List.of() : watched.watchers();
+    }
+
+    private ClientSubscriptions subscriptionsOf(PushChannel channel) {
+        return clientSubscriptions.computeIfAbsent(channel, _ -> new ClientSubscriptions());
     }
 }

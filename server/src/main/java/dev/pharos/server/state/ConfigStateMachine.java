@@ -207,11 +207,8 @@ public final class ConfigStateMachine implements ConfigReplica {
 
     /** Returns the formal versions of a group, ordered by data id. */
     public List<Configuration> formal(Namespace namespace, String group) {
-        return publishedViews
-                .between(
-                        new ConfigKey(namespace, group, ""),
-                        new ConfigKey(namespace, group + '\0', ""))
-                .stream()
+        ConfigKey end = new ConfigKey(namespace, group + '\0', "");
+        return publishedViews.between(new ConfigKey(namespace, group, ""), end).stream()
                 .flatMap(view -> view.value().formal().stream())
                 .toList();
     }

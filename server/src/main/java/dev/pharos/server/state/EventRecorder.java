@@ -17,6 +17,7 @@ import dev.pharos.server.spi.naming.EventReason.Plain;
 import dev.pharos.server.spi.naming.InstanceEvent;
 import dev.pharos.server.spi.naming.InstanceEvent.Kind;
 import dev.pharos.server.spi.naming.InstanceRecords;
+import dev.pharos.server.spi.naming.InstanceRecords.Contact;
 import dev.pharos.server.spi.naming.InstanceRecords.Removal;
 import dev.pharos.server.spi.naming.LastChecks;
 import java.util.ArrayList;
@@ -82,28 +83,18 @@ final class EventRecorder {
                 .toList();
     }
 
-    List<InstanceRecords.Contact> contacts(ServiceName service, List<Instance.Address> addresses) {
+    List<Contact> contacts(ServiceName service, List<Instance.Address> addresses) {
         long offset = wallOffsetMillis();
-        List<InstanceRecords.Contact> all = new ArrayList<>();
+        List<Contact> all = new ArrayList<>();
         for (Instance.Address address : addresses) {
-            checks.find(service, address)
-                    .ifPresent(
-                            check ->
-                                    all.add(
-                                            new InstanceRecords.Contact(
-                                                    address,
-                                                    Optional.of(check.steadyMillis() + offset),
-                                                    Optional.of(check.outcome()))));
+            Optional<LastChecks.Check> check = checks.find(service, address);
+            if (check.isPresent()) {
+                Optional<Long> at = Optional.of(check.get().steadyMillis() + offset);
+                all.add(new Contact(address, at, Optional.of(check.get().outcome())));
+            }
             state.findHeartbeats(service, client(address))
-                    .ifPresent(
-                            heartbeats ->
-                                    all.add(
-                                            new InstanceRecords.Contact(
-                                                    address,
-                                                    heartbeats
-                                                            .receivedMillis()
-                                                            .map(at -> at + offset),
-                                                    Optional.empty())));
+                    .map(heartbeats -> heartbeats.receivedMillis().map(at -> at + offset))
+                    .ifPresent(at -> all.add(new Contact(address, at, Optional.empty())));
         }
         return all;
     }
@@ -115,30 +106,24 @@ final class EventRecorder {
     void record(Change change) {
         InstanceList.Difference difference =
                 change.before().instances().differenceTo(change.now().instances());
-        difference
-                .before()
-                .forEach(
-                        (address, was) -> {
-                            if (!difference.after().containsKey(address)) {
-                                record(change, Kind.REMOVED, was);
-                            }
-                        });
-        difference
-                .after()
-                .forEach(
-                        (address, is) -> {
-                            Instance was = difference.before().get(address);
-                            if (was == null) {
-                                recordRegistration(change, is);
-                                return;
-                            }
-                            if (was.healthy() != is.healthy()) {
-                                record(change, is.healthy() ? Kind.HEALTHY : Kind.UNHEALTHY, is);
-                            }
-                            if (was.enabled() != is.enabled()) {
-                                record(change, is.enabled() ? Kind.ENABLED : Kind.DISABLED, is);
-                            }
-                        });
+        for (Instance was : difference.before().values()) {
+            if (!difference.after().containsKey(was.address())) {
+                record(change, Kind.REMOVED, was);
+            }
+        }
+        for (Instance is : difference.after().values()) {
+            Instance was = difference.before().get(is.address());
+            if (was == null) {
+                recordRegistration(change, is);
+                continue;
+            }
+            if (was.healthy() != is.healthy()) {
+                record(change, is.healthy() ? Kind.HEALTHY : Kind.UNHEALTHY, is);
+            }
+            if (was.enabled() != is.enabled()) {
+                record(change, is.enabled() ? Kind.ENABLED : Kind.DISABLED, is);
+            }
+        }
     }
 
     /**
@@ -175,16 +160,11 @@ final class EventRecorder {
             case ChangeSource.Applied(var command) -> reason(command, change, instance);
             case ChangeSource.Committed(var command) ->
                     requests.find(command).orElseGet(() -> reason(command, change.now()));
-            case ChangeSource.Replicated(var from, var isWholeState) ->
-                    requests.findForwarded(change.now().name(), instance, kind == Kind.REMOVED)
-                            .orElseGet(
-                                    () ->
-                                            !isWholeState && looksSilent(change, kind, instance)
-                                                    ? new EventReason.ProbablyNoHeartbeat(from)
-                                                    : new EventReason.Replicated(
-                                                            from, isWholeState));
+            case ChangeSource.Replicated source ->
+                    findForwarded(change, kind, instance)
+                            .orElseGet(() -> reason(source, change, kind, instance));
             case ChangeSource.Answered(var from) ->
-                    requests.findForwarded(change.now().name(), instance, kind == Kind.REMOVED)
+                    findForwarded(change, kind, instance)
                             .orElseGet(() -> new EventReason.Replicated(from, false));
             case ChangeSource.Liveness(_, var gone) ->
                     kind == Kind.REGISTERED
@@ -218,6 +198,17 @@ final class EventRecorder {
                             .map(this::silence)
                             .orElse(Plain.CLIENT_NOT_BACK);
         };
+    }
+
+    private Optional<EventReason> findForwarded(Change change, Kind kind, Instance instance) {
+        return requests.findForwarded(change.now().name(), instance, kind == Kind.REMOVED);
+    }
+
+    private EventReason reason(
+            ChangeSource.Replicated source, Change change, Kind kind, Instance instance) {
+        return !source.isWholeState() && looksSilent(change, kind, instance)
+                ? new EventReason.ProbablyNoHeartbeat(source.from())
+                : new EventReason.Replicated(source.from(), source.isWholeState());
     }
 
     private EventReason silence(NamingState.Heartbeats heartbeats) {

@@ -102,13 +102,12 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
      * @param incarnation the current incarnation of this node, which may be renumbered later
      */
     public void joinCluster(NodeIncarnation incarnation) {
+        long graceMillis = settings.grace().toMillis();
         var _ =
                 queue.deliver(
                         () -> {
                             replicated.joinCluster(
-                                    incarnation,
-                                    runtime.steadyMillis(),
-                                    settings.grace().toMillis());
+                                    incarnation, runtime.steadyMillis(), graceMillis);
                             return incarnation;
                         });
     }
@@ -150,11 +149,7 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
 
     @Override
     public CompletionStage<AppliedCommand> applyForwarded(EphemeralCommand command) {
-        return queue.post(
-                () ->
-                        publisher.observed(
-                                new ChangeSource.Applied(command),
-                                () -> replicated.applyForwarded(command)));
+        return post(new ChangeSource.Applied(command), () -> replicated.applyForwarded(command));
     }
 
     @Override
@@ -165,11 +160,9 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
     @Override
     public CompletionStage<NamingOutcome> deregister(
             Deregister command, Optional<WriteId> registered) {
-        return queue.post(
-                () ->
-                        publisher.observed(
-                                new ChangeSource.Applied(command),
-                                () -> replicated.deregister(command, registered)));
+        return post(
+                new ChangeSource.Applied(command),
+                () -> replicated.deregister(command, registered));
     }
 
     @Override
@@ -178,11 +171,7 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
                 writer(others)
                         .<ChangeSource>map(node -> new ChangeSource.Replicated(node, false))
                         .orElse(ServicePublisher.PAST);
-        return queue.post(
-                () ->
-                        publisher.observed(
-                                source,
-                                () -> replicated.applyInOrder(others, runtime.steadyMillis())));
+        return post(source, () -> replicated.applyInOrder(others, runtime.steadyMillis()));
     }
 
     @Override
@@ -216,12 +205,16 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
      * parts.
      */
     private CompletionStage<Void> inParts(ChangeSource source, Supplier<Boolean> part) {
-        return queue.post(() -> publisher.observed(source, part))
-                .thenCompose(
-                        isDone ->
-                                isDone
-                                        ? CompletableFuture.completedStage(null)
-                                        : queue.onLoop(() -> inParts(source, part)));
+        CompletionStage<Boolean> first = post(source, part);
+        return first.thenCompose(
+                isDone ->
+                        isDone
+                                ? CompletableFuture.completedStage(null)
+                                : queue.onLoop(() -> inParts(source, part)));
+    }
+
+    private <T> CompletionStage<T> post(ChangeSource source, Supplier<T> work) {
+        return queue.post(() -> publisher.observed(source, work));
     }
 
     @Override

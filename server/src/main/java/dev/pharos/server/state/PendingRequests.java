@@ -92,12 +92,8 @@ public final class PendingRequests {
     }
 
     private static Optional<ClientChange> changeOf(EphemeralCommand command) {
-        if (command instanceof EphemeralCommand.Register register) {
-            return Optional.of(
-                    new ClientChange(
-                            register.service(),
-                            register.client(),
-                            !register.instances().isEmpty()));
+        if (command instanceof EphemeralCommand.Register(var service, var client, var all, _, _)) {
+            return Optional.of(new ClientChange(service, client, !all.isEmpty()));
         }
         return command instanceof EphemeralCommand.Deregister gone
                 ? Optional.of(new ClientChange(gone.service(), gone.client(), false))

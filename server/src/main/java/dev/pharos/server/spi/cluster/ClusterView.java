@@ -58,13 +58,8 @@ public interface ClusterView {
          * Prefers the leader to a follower.
          */
         public Optional<Node> findAnswering() {
-            return fitOthers(RaftRole.LEADER)
-                    .findFirst()
-                    .or(
-                            () ->
-                                    fitOthers(RaftRole.FOLLOWER)
-                                            .filter(this::followsLivingLeader)
-                                            .findFirst());
+            Stream<Node> followers = fitOthers(RaftRole.FOLLOWER).filter(this::followsLivingLeader);
+            return Stream.concat(fitOthers(RaftRole.LEADER), followers).findFirst();
         }
 
         /** Finds the healthy follower that has applied the most log entries. */

@@ -40,7 +40,7 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
         if (question >= 0) {
             String query = text.substring(question + 1);
             if (!query.startsWith(PEER_PORT)) {
-                throw wrong(text, where, EXPECTED);
+                throw FaultException.invalid(where, text, EXPECTED);
             }
             String port = query.substring(PEER_PORT.length());
             peerPort = OptionalInt.of(port(port, text, where));
@@ -71,7 +71,7 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
                 return number;
             }
         }
-        throw wrong(text, where, "a port in 1.." + PORT_MAX);
+        throw FaultException.invalid(where, text, "a port in 1.." + PORT_MAX);
     }
 
     private static String host(String written, String text, String where) {
@@ -79,7 +79,7 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
         if (host.startsWith("[") && host.endsWith("]")) {
             host = host.substring(1, host.length() - 1);
             if (!host.matches(IPV6)) {
-                throw wrong(text, where, EXPECTED);
+                throw FaultException.invalid(where, text, EXPECTED);
             }
             return host;
         }
@@ -91,13 +91,9 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
         }
         boolean known = host.matches(NUMBERS) ? host.matches(IPV4) : host.matches(NAME);
         if (!known) {
-            throw wrong(text, where, EXPECTED);
+            throw FaultException.invalid(where, text, EXPECTED);
         }
         return host.equals("localhost") ? LOCAL : host;
-    }
-
-    private static FaultException wrong(String text, String where, String expected) {
-        return FaultException.invalid(where, text, expected);
     }
 
     /** Returns whether the host is a loopback address, which other machines cannot reach. */

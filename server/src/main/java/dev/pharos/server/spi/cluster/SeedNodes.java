@@ -3,6 +3,7 @@ package dev.pharos.server.spi.cluster;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.NodeAddress;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +46,7 @@ public record SeedNodes(List<SeedNode> seeds) {
                 SeedNode seed = SeedNode.parse(word, where, standardPort);
                 SeedNode before = byAddress.putIfAbsent(seed.address(), seed);
                 if (before != null && !before.equals(seed)) {
-                    throw wrong(
+                    throw FaultException.invalid(
                             where,
                             word,
                             "the same raft_port in all entries for this node; the list also has "
@@ -54,7 +55,7 @@ public record SeedNodes(List<SeedNode> seeds) {
             }
         }
         if (byAddress.isEmpty()) {
-            throw wrong(source, "", "at least one node, as HOST:PORT");
+            throw FaultException.invalid(source, "", "at least one node, as HOST:PORT");
         }
         return new SeedNodes(new ArrayList<>(byAddress.values()));
     }
@@ -83,17 +84,8 @@ public record SeedNodes(List<SeedNode> seeds) {
     private static List<String> words(String line) {
         int comment = line.indexOf(COMMENT);
         String entries = comment < 0 ? line : line.substring(0, comment);
-        List<String> words = new ArrayList<>();
-        for (String word : entries.replace("\uFEFF", "").split(SEPARATORS, -1)) {
-            if (!word.isEmpty()) {
-                words.add(word);
-            }
-        }
-        return words;
-    }
-
-    private static FaultException wrong(String where, String text, String expected) {
-        return FaultException.invalid(where, text, expected);
+        String[] words = entries.replace("\uFEFF", "").split(SEPARATORS, -1);
+        return Arrays.stream(words).filter(word -> !word.isEmpty()).toList();
     }
 
     /** Returns the entry with this address. */

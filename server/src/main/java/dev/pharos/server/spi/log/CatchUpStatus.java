@@ -60,7 +60,7 @@ public interface CatchUpStatus {
      * Throws a {@code FaultException} with the {@link #staleReason} if the local state is stale.
      */
     default void requireCaughtUp() {
-        refuse(staleReason());
+        FaultException.throwIfPresent(staleReason());
     }
 
     /**
@@ -74,14 +74,8 @@ public interface CatchUpStatus {
         Optional<Fault> incompleteReason = incompleteReason();
         Optional<T> found = search.get();
         if (found.isEmpty()) {
-            refuse(incompleteReason);
+            FaultException.throwIfPresent(incompleteReason);
         }
         return found;
-    }
-
-    private static void refuse(Optional<Fault> reason) {
-        if (reason.isPresent()) {
-            throw new FaultException(reason.get());
-        }
     }
 }
