@@ -166,7 +166,7 @@ final class PersistentServices {
                     new Fault.FailedPrecondition(
                             Topic.SERVICE,
                             name.grouped(),
-                            "it still has instances; deregister them first"));
+                            "it has instances; deregister them first"));
         }
         service.created = false;
         service.setDefinition(null);

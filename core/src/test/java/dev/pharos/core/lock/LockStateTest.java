@@ -149,7 +149,7 @@ final class LockStateTest {
         }
         acquire(ann);
         assertThat(acquire(bob).refusal())
-                .contains(new Fault.Busy("the queue of all locks", LockState.WAITERS_MAX));
+                .contains(new Fault.Busy("the combined queue of all locks", LockState.WAITERS_MAX));
     }
 
     private Claimant connect(String owner) {

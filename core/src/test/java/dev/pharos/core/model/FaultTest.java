@@ -16,7 +16,7 @@ final class FaultTest {
     @Test
     void abbreviatesLongValues() {
         String message = new Fault.Invalid("ip", "x".repeat(10_000), "a value").message();
-        assertThat(message).hasSizeLessThan(200).contains("(10000 long)");
+        assertThat(message).hasSizeLessThan(200).contains("(10000 characters)");
     }
 
     @Test

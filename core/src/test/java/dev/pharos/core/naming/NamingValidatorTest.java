@@ -36,7 +36,7 @@ final class NamingValidatorTest {
                         message -> assertThat(message).contains("(expected: no control"));
         assertThat(service("n", "g/x", "s")).isPresent();
         assertThat(service("n", "g", "a b"))
-                .contains("serviceName: a b (expected: neither white space nor ideographs)");
+                .contains("serviceName: a b (expected: no white space and no Chinese characters)");
         assertThat(service("n", "g", "\u670d\u52a1")).isPresent();
         assertThat(service("n".repeat(1025), "g", "s")).isPresent();
         assertThat(service("n", "g".repeat(1025), "s")).isPresent();

@@ -359,7 +359,7 @@ final class PushDispatcherTest {
             small.watch(KEY, probe);
             assertThatThrownBy(() -> small.watch(KEY, probe))
                     .isInstanceOf(FaultException.class)
-                    .hasMessageContaining("push is full (1 waiting)");
+                    .hasMessageContaining("the push queue is full (1 waiting)");
             small.removeChannel(probe);
             goOn.countDown();
             await().ignoreExceptionsInstanceOf(FaultException.class)

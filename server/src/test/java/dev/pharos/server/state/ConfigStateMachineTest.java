@@ -58,7 +58,7 @@ final class ConfigStateMachineTest {
         long number = stateMachine.history(KEY).getFirst().number();
         assertThatThrownBy(() -> stateMachine.historyRow(number))
                 .isInstanceOf(FaultException.class)
-                .hasMessageContaining("the body of history row " + number + " is lost");
+                .hasMessageContaining("the content of history entry " + number + " is lost");
         assertThat(stateMachine.historyRow(number + 1)).isEmpty();
     }
 }

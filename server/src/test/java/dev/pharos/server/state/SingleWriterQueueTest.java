@@ -39,7 +39,7 @@ final class SingleWriterQueueTest {
                                 .failsWithin(Duration.ZERO)
                                 .withThrowableThat()
                                 .withCauseInstanceOf(FaultException.class)
-                                .withMessageContaining("box is full (2 waiting)");
+                                .withMessageContaining("the box queue is full (2 waiting)");
                     }
                 };
         box.post(1);
