@@ -14,12 +14,15 @@ import java.util.HexFormat;
 import javax.crypto.KeyAgreement;
 
 /**
- * A random key for one comparison of secrets between two members. Each member maps its secret to a
- * point of Curve25519, and multiplies the point by its own key. After the other member has applied
- * its key too, the two points are equal exactly if the secrets are equal.
+ * A random key that lets two members compare a secret without revealing it. Each key is used for
+ * one comparison.
  *
- * <p>Unlike a hash, a blinded point cannot be tested against guessed secrets without the key.
- * Source: the Diffie-Hellman form of a private equality test, with X25519 of RFC 7748.
+ * <p>Each member maps its secret to a point of Curve25519, and multiplies the point by its own key.
+ * This is called blinding. After the other member has applied its key too, the two points are equal
+ * if and only if the secrets are equal.
+ *
+ * <p>Unlike a hash, a blinded point cannot be tested against guessed secrets without the key. The
+ * method is the Diffie-Hellman private equality test, with X25519 from RFC 7748.
  */
 final class BlindingKey {
     private static final String ALGORITHM = "X25519";
@@ -35,7 +38,7 @@ final class BlindingKey {
         try {
             key = KeyPairGenerator.getInstance(ALGORITHM).generateKeyPair().getPrivate();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has " + ALGORITHM, e);
+            throw new IllegalStateException("this Java runtime does not support " + ALGORITHM, e);
         }
     }
 
@@ -45,12 +48,13 @@ final class BlindingKey {
     }
 
     /**
-     * Applies this key to a point that another member has blinded. Fails: {@code
-     * IllegalArgumentException} if the text is no usable point.
+     * Applies this key to a point that another member has blinded. Throws {@code
+     * IllegalArgumentException} if the text is not a valid point.
      */
     String blindAgain(String point) {
         if (point.length() > DIGITS_MAX) {
-            throw new IllegalArgumentException("a point has at most " + DIGITS_MAX + " digits");
+            throw new IllegalArgumentException(
+                    "a blinded secret must not have more than " + DIGITS_MAX + " digits");
         }
         return multiply(new BigInteger(point, HEX));
     }
@@ -70,13 +74,15 @@ final class BlindingKey {
             }
             return HexFormat.of().formatHex(bigEndian);
         } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException("not a usable point: " + e.getMessage(), e);
+            throw new IllegalArgumentException(
+                    "the blinded secret is not a valid curve point: " + e.getMessage(), e);
         }
     }
 
     /**
-     * Hashes until the result is on the curve. Half of all numbers are on its twist instead, and
-     * blinding would not hide which half a secret belongs to.
+     * Maps a secret to a point by hashing it until the result is on the curve. Half of all numbers
+     * are on the curve's twist instead. They are skipped, because blinding would not hide whether a
+     * secret maps to the curve or to its twist.
      */
     private static BigInteger pointOf(String secret) {
         for (int attempt = 0; ; attempt++) {
@@ -92,7 +98,7 @@ final class BlindingKey {
         try {
             return MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("this Java runtime does not support SHA-256", e);
         }
     }
 }

@@ -20,17 +20,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds members whose gRPC port cannot be reached from other members. Members do not use that port
- * themselves, so the cluster looks healthy while clients of Nacos 2 and 3 fail at that member.
+ * Finds members whose gRPC port is unreachable from other members. The cluster does not use that
+ * port itself, so it looks healthy while Nacos 2 and 3 clients cannot connect to such a member.
  *
- * <p>Thread: {@link #findings} one at a time; it blocks while it connects.
+ * <p>{@link #findings} blocks while it connects, and must not be called concurrently.
  */
 final class GrpcPortCheck {
     private static final int TIMEOUT_MILLIS = 2_000;
     private static final long OPEN_INTERVAL_MILLIS = 60_000;
     private static final long CLOSED_INTERVAL_MILLIS = 2_000;
 
-    /** A member that is stopping has closed its port, and still reports for some seconds. */
+    /**
+     * The number of failed attempts in a row after which a port counts as unreachable. One failure
+     * is not enough, because a stopping member still reports for some seconds after closing its
+     * port.
+     */
     private static final int FAILURES_NEEDED = 4;
 
     private final NodeRuntime runtime;
@@ -48,12 +52,15 @@ final class GrpcPortCheck {
         this.runtime = runtime;
     }
 
-    /** Returns the members whose gRPC port this node cannot reach. Thread: any. */
+    /** Returns the members whose gRPC port this node cannot reach. Thread-safe. */
     List<NodeId> unreached() {
         return unreached;
     }
 
-    /** Returns a finding for each member, this node included, that some member cannot reach. */
+    /**
+     * Returns a finding for each member whose gRPC port is unreachable from some other member. This
+     * node's own port is included.
+     */
     List<Finding> findings(ClusterObservation observation) {
         probe(observation);
         List<Finding> all = new ArrayList<>();
@@ -115,7 +122,8 @@ final class GrpcPortCheck {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
             return true;
-        } catch (IOException | IllegalArgumentException _) { // a peer may name any port
+            // IllegalArgumentException means that the peer reported an invalid port.
+        } catch (IOException | IllegalArgumentException _) {
             return false;
         }
     }

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Compares this node with the other members, and reports what differs: their store of
- * configurations, their shared settings, and whether their gRPC ports can be reached. Thread: any.
+ * Compares this node with the other members. It reports different configuration stores, different
+ * shared settings, and unreachable gRPC ports. Thread-safe.
  */
 public final class MemberAgreement implements AutoCloseable {
     /**
@@ -29,7 +29,7 @@ public final class MemberAgreement implements AutoCloseable {
     private final List<FindingWatch> watches;
     private volatile boolean isServing;
 
-    /** Starts the comparisons. Order: before the membership starts. */
+    /** Starts the comparisons. Call this before {@code membership} is started. */
     public MemberAgreement(
             NodeRuntime runtime,
             ClusterMembership membership,

@@ -25,10 +25,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the shared settings in which other members differ from this node. Settings change only with
- * a restart, so this node asks a member once, and again after that member has restarted. Members of
- * release 0.3.0 are not asked.
+ * a restart, so this node asks a member once, and again after that member has restarted. Members
+ * that run release 0.3.0 are not asked.
  *
- * <p>Thread: {@link #findings} one at a time; it blocks while members are asked.
+ * <p>{@link #findings} blocks while it asks the members, and must not be called concurrently.
  */
 final class SettingsComparison {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
@@ -41,8 +41,8 @@ final class SettingsComparison {
     private final List<SharedSetting> own;
 
     /**
-     * The differing values of each member. The key is the random id that a member gets at each
-     * start.
+     * For each member, the settings whose values differ from this node's values. The key is the
+     * random id that a member gets at each start.
      */
     private final Map<Long, Map<String, String>> differences = new HashMap<>();
 
@@ -87,8 +87,8 @@ final class SettingsComparison {
                             .toCompletableFuture()
                             .join();
             differences.put(node.boot(), exchange.differences(answer));
-        } catch (RuntimeException e) { // the next check asks again
-            LOG.debug("settings of node={} not compared: {}", node.id(), e.toString());
+        } catch (RuntimeException e) { // The next check will retry.
+            LOG.debug("could not compare settings with node={}: {}", node.id(), e.toString());
         }
     }
 

@@ -8,15 +8,17 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * One comparison of this node's shared settings with those of another member: a question and its
- * answer. Each member hides secrets with its own {@link BlindingKey}. The question has this node's
- * secrets, hidden with this node's key. The answer has three parts: the same secrets hidden with
- * both keys, the other member's secrets hidden with its key, and its other settings as plain text.
+ * Builds and reads the question and the answer with which two members compare their shared
+ * settings. Each member hides its secrets with its own {@link BlindingKey}.
  *
- * <p>Fails: {@code RuntimeException} if a message is invalid.
+ * <p>The question contains the asking member's secrets, hidden with its key. The answer has three
+ * parts: the same secrets hidden with both keys, the answering member's secrets hidden with its own
+ * key, and its other settings as plain text.
+ *
+ * <p>The methods throw a {@code RuntimeException} if a message is invalid.
  */
 final class SettingsExchange {
-    /** Stands for the value of a secret that differs from that of this node. */
+    /** The placeholder for another member's secret when it differs from this node's secret. */
     private static final String OTHER_SECRET = "(another secret)";
 
     private static final int VERSION = 1;
@@ -31,7 +33,10 @@ final class SettingsExchange {
                 .forEach(setting -> keys.put(setting.name(), new BlindingKey()));
     }
 
-    /** A secret that is not set is sent as an empty value. */
+    /**
+     * Returns whether the setting is sent in hidden form. A secret that is not set is sent as a
+     * plain empty value instead.
+     */
     private static boolean isBlinded(SharedSetting setting) {
         return setting.secrecy() == SharedSetting.Secrecy.SECRET && !setting.value().isEmpty();
     }
@@ -77,8 +82,9 @@ final class SettingsExchange {
     }
 
     /**
-     * Returns the other member's values that differ from those of this node, by name. A setting
-     * that only one of the two releases has is no difference.
+     * Returns the other member's values that differ from this node's values, by setting name. A
+     * setting is ignored if only one of the two members knows it, as happens when they run
+     * different releases.
      */
     Map<String, String> differences(byte[] answer) {
         ByteReader in = open(answer);
@@ -106,7 +112,12 @@ final class SettingsExchange {
         ByteReader in = new ByteReader(message);
         int version = in.int32();
         if (version != VERSION) {
-            throw in.broken("settings of version " + version + " (expected: " + VERSION + ")");
+            throw in.broken(
+                    "a settings message with format version "
+                            + version
+                            + " (expected: "
+                            + VERSION
+                            + ")");
         }
         return in;
     }

@@ -3,12 +3,13 @@ package dev.pharos.server.cluster.agreement;
 /**
  * A setting that must have the same value on all members.
  *
- * @param guardsAccess whether a difference lets somebody in at one member whom the others refuse
+ * @param guardsAccess whether different values could make one member grant access that the other
+ *     members deny
  */
 public record SharedSetting(String name, String value, Secrecy secrecy, boolean guardsAccess) {
-    /** Tells who may see the value. */
+    /** Defines who may see the value. */
     public enum Secrecy {
-        /** Findings show the value, although they need no login. */
+        /** Findings show the value. Anyone can read findings without logging in. */
         PUBLIC,
         /** The other members get the value, but findings do not show it. */
         MEMBERS,
@@ -18,6 +19,6 @@ public record SharedSetting(String name, String value, Secrecy secrecy, boolean 
 
     @Override
     public String toString() {
-        return name; // the value may be a secret
+        return name; // The value is omitted because it may be a secret.
     }
 }

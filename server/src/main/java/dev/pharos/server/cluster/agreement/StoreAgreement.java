@@ -23,17 +23,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the {@link StoreRule} to the reports of the other members, and remembers the result. A
- * node whose store is not the cluster's store would tell clients that their configurations are
- * gone, so it must not use that store.
+ * Decides whether this node may use its configuration store (the data folder or a database). It
+ * applies the {@link StoreRule} to the reports of the other members, and remembers the result. A
+ * node must not use a store that differs from the cluster's store, because it would tell clients
+ * that their configurations are gone.
  *
- * <p>A node on its data folder decides in each round of the membership. A node with a database
- * decides when the MySQL storage calls {@link #compare}. Thread: any.
+ * <p>A node that uses its data folder decides in each membership round. A node that uses a database
+ * decides when the MySQL storage calls {@link #compare}. Thread-safe.
  */
 public final class StoreAgreement implements ClusterStore {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
 
-    /** How long a starting node waits for the reports of the members that it reaches. */
+    /** How long a starting node waits for the reports of the reachable members. */
     private static final long REPORTS_TIMEOUT_MILLIS = 3_000;
 
     /** After a failover of the database, members can see different servers for about this long. */
@@ -52,7 +53,9 @@ public final class StoreAgreement implements ClusterStore {
     private volatile Optional<ClusterObservation> observation = Optional.empty();
     private volatile StoreMark mark;
 
-    /** The standing with which this node uses its store; absent while it must not use it. */
+    /**
+     * The status under which this node may use its store, or empty while it must not use the store.
+     */
     private volatile Optional<Standing> granted;
 
     private volatile Optional<Finding> refused = Optional.empty();
@@ -64,17 +67,17 @@ public final class StoreAgreement implements ClusterStore {
     private OptionalLong outvotedSinceMillis = OptionalLong.empty();
     private boolean hasWriteFailed;
 
-    /** Saves the mark of this node. */
+    /** Saves this node's {@link StoreMark}. */
     public interface MarkWriter {
-        /** Durable on return. Blocks. */
+        /** Writes the mark, and blocks until it is safely on disk. */
         void write(StoreMark mark) throws IOException;
     }
 
     /**
-     * Creates the agreement of a node that is starting.
+     * Creates the agreement for a node that is starting.
      *
-     * @param address the store that the settings name, as in {@link StoreMark}
-     * @param last the store that this node has last used
+     * @param address the address of the configured store, in the format of {@link StoreMark}
+     * @param last the store that this node used last
      */
     public StoreAgreement(NodeRuntime runtime, String address, StoreMark last, MarkWriter writer) {
         this.runtime = runtime;
@@ -88,12 +91,15 @@ public final class StoreAgreement implements ClusterStore {
                         .filter(_ -> wasInUse && last.address().equals(address));
     }
 
-    /** Returns whether the data folder may have configurations that the database lacks. */
+    /** Returns whether the data folder may have configurations that are not in the database yet. */
     public boolean needsImport() {
         return needsImport;
     }
 
-    /** Returns whether the settings name no database. */
+    /**
+     * Returns whether this node is configured to store configurations in its data folder instead of
+     * a database.
+     */
     public boolean isFolder() {
         return address.equals(StoreMark.FOLDER);
     }
@@ -113,7 +119,9 @@ public final class StoreAgreement implements ClusterStore {
         return granted.isPresent() ? Optional.empty() : mismatch().or(() -> Optional.of(UNCHECKED));
     }
 
-    /** Returns the refusal if this node knows that its store is not the cluster's store. */
+    /**
+     * Returns the error for clients if this node knows that its store is not the cluster's store.
+     */
     public Optional<Fault.Unavailable> mismatch() {
         return refused.map(finding -> new Fault.Unavailable(finding.cause(), finding.remedy()));
     }
@@ -128,7 +136,10 @@ public final class StoreAgreement implements ClusterStore {
         progress = source;
     }
 
-    /** Takes the reports of a round of the membership. May block to write the mark. */
+    /**
+     * Processes the reports from one membership round. May block while it writes the store mark to
+     * disk.
+     */
     synchronized void observe(ClusterObservation now) {
         if (firstRoundMillis.isEmpty()) {
             firstRoundMillis = OptionalLong.of(runtime.steadyMillis());
@@ -173,7 +184,7 @@ public final class StoreAgreement implements ClusterStore {
             return other.mark().address().equals(address) ? Match.SAME : Match.UNKNOWN;
         }
         if (!other.isLive() && isConfirmed()) {
-            return Match.UNKNOWN; // the database may have been replaced for all members
+            return Match.UNKNOWN; // All members may have switched to a new database.
         }
         return database.contains(other.isLive() ? other.position() : Position.start(id))
                 ? Match.SAME
@@ -195,8 +206,9 @@ public final class StoreAgreement implements ClusterStore {
         }
         switch (verdict) {
             case Verdict.Use(Standing standing) -> {
-                // A refusal ends only when another member reports the same store. It does not end
-                // because the members that use another store are down.
+                // Once this node has refused its store, it uses the store again only if another
+                // member reports the same store. It is not enough that the members with a different
+                // store are down.
                 if (refused.isEmpty() || rule.hasMemberWithSameStore()) {
                     granted = Optional.of(standing);
                     refused = Optional.empty();
@@ -229,7 +241,10 @@ public final class StoreAgreement implements ClusterStore {
         }
     }
 
-    /** A node whose disk is full goes on with the new mark, and writes it in a later round. */
+    /**
+     * Sets the mark and writes it to disk. If the write fails, for example on a full disk, the node
+     * continues with the new mark and retries the write in a later round.
+     */
     private void save(StoreMark next) {
         if (next.equals(mark) && !hasWriteFailed) {
             return;
@@ -240,13 +255,15 @@ public final class StoreAgreement implements ClusterStore {
             hasWriteFailed = false;
         } catch (IOException e) {
             if (!hasWriteFailed) {
-                LOG.warn("cannot note which store this node uses, will retry: {}", e.toString());
+                LOG.warn(
+                        "cannot save which configuration store this node uses, will retry: {}",
+                        e.toString());
             }
             hasWriteFailed = true;
         }
     }
 
-    /** Returns what this node tells the other members. */
+    /** Returns the report about this node's store that is sent to the other members. */
     StoreReport report() {
         StoreMark now = mark;
         Progress followed = progress.get();

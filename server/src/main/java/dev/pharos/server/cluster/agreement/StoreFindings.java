@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Puts the differences between the stores of members into words. */
+/** Builds the findings that report members with different configuration stores. */
 final class StoreFindings {
     private static final Phrase FOLDER = new Phrase("the data folder", "数据目录");
     private static final Phrase DATABASE = new Phrase("the database {address}", "数据库 {address}");
@@ -23,13 +23,16 @@ final class StoreFindings {
 
     private StoreFindings() {}
 
-    /** Returns the finding of a node that does not use the store at {@code address}. */
+    /**
+     * Returns the finding for a node that refuses to use its configured store, which is at {@code
+     * address}.
+     */
     static Finding refused(NodeAddress node, String address, String clusterAddress) {
         return FindingKind.STORE_NOT_SHARED.at(
                 node, describe(address), describeBeside(clusterAddress, address));
     }
 
-    /** Returns a finding for each other member that has refused its store. */
+    /** Returns a finding for each other member that refuses to use its configured store. */
     static List<Finding> refusedOthers(ClusterObservation observation) {
         List<Finding> all = new ArrayList<>();
         Optional<StoreMark> confirmed =
@@ -49,7 +52,10 @@ final class StoreFindings {
         return all;
     }
 
-    /** Returns the findings of a node that uses its store while other members use another one. */
+    /**
+     * Returns the findings for the case that this node uses its store while other members use a
+     * different store.
+     */
     static List<Finding> between(NodeAddress self, StoreRule rule) {
         List<Finding> all = new ArrayList<>();
         for (StoreRule.Other other : rule.opponents()) {

@@ -17,17 +17,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides whether the store that this node's settings name is the cluster's store.
+ * Decides whether this node's configured store is the cluster's store. A node is called confirmed
+ * once this check has succeeded.
  *
  * <p>A node with a new data folder, or with changed settings, needs a confirmed member that uses
- * the same store. If no member is confirmed, as in a new cluster, the store that most members name
- * becomes the cluster's store. A confirmed node keeps its store unless a majority uses another one.
+ * the same store. If no member is confirmed, as in a new cluster, the store that is configured on
+ * most members becomes the cluster's store. A confirmed node keeps its store unless a majority uses
+ * a different store.
  *
- * @param address the store that the settings name, as in {@link StoreMark}
- * @param last the store that this node has last used
- * @param hasCopy whether this node has a copy of the configurations of a database
- * @param voters the voting members; empty before this node knows them
- * @param others the other nodes that have reported lately
+ * @param address the address of the configured store, in the format of {@link StoreMark}
+ * @param last the store that this node used last
+ * @param hasCopy whether this node has a copy of the configurations in a database
+ * @param voters the voting members, or an empty list if this node does not know them yet
+ * @param others the other nodes that have reported recently
  */
 record StoreRule(
         NodeId self,
@@ -44,10 +46,11 @@ record StoreRule(
     }
 
     /**
-     * Another node.
+     * Another node and its store.
      *
-     * @param store absent if the node runs release 0.3.0
-     * @param match {@code UNKNOWN} unless its store is confirmed
+     * @param store the node's report about its store, or empty if the node runs release 0.3.0
+     * @param match the result of comparing the stores, which is {@code UNKNOWN} unless the other
+     *     node is confirmed
      */
     record Other(NodeId id, NodeAddress address, Optional<StoreReport> store, Match match) {
         StoreMark mark() {
@@ -63,19 +66,24 @@ record StoreRule(
         }
     }
 
-    /** The decision. */
+    /** The decision whether this node may use its store. */
     sealed interface Verdict {
         /** This node may use its store. */
         record Use(Standing standing) implements Verdict {}
 
-        /** The cluster uses the store at this address instead. */
+        /**
+         * This node must not use its store, because the cluster uses the store at {@code
+         * clusterAddress}.
+         */
         record Refuse(String clusterAddress) implements Verdict {}
 
-        /** Too few members have reported. */
+        /** No decision is possible yet, because too few members have reported. */
         record Wait() implements Verdict {}
     }
 
-    /** Returns whether this node was confirmed with the settings that it has now. */
+    /**
+     * Returns whether this node has already been confirmed for the store that is configured now.
+     */
     boolean isConfirmed() {
         return last.isConfirmed() && last.address().equals(address);
     }
@@ -132,9 +140,9 @@ record StoreRule(
     }
 
     /**
-     * Returns whether this node's settings name a new database, and no other member can write to
-     * the old database. The node may then connect, but it serves its copy and writes nothing until
-     * an operator decides.
+     * Returns whether this node is configured with a new database, and no other member can write to
+     * the old database. The node may then connect to the new database. However, it serves its local
+     * copy and writes nothing until an operator decides how to continue.
      */
     boolean isReplacingLostDatabase() {
         boolean hasChangedDatabase =
@@ -159,8 +167,8 @@ record StoreRule(
     }
 
     /**
-     * Returns the members that use another store. A difference is expected, and does not count,
-     * while the cluster moves into a database or replaces a lost one.
+     * Returns the members that use a different store. Expected differences are ignored. They occur
+     * while the cluster migrates into a database or replaces a lost database.
      */
     List<Other> opponents() {
         if (isReplacingLostDatabase()) {
@@ -169,7 +177,10 @@ record StoreRule(
         return different().filter(other -> !isSeparatedByMove(other)).toList();
     }
 
-    /** Returns whether just one of this node and the other node has switched to the database. */
+    /**
+     * Returns whether a migration is in progress and only one of the two nodes (this node and
+     * {@code other}) has switched to the database.
+     */
     boolean isSeparatedByMove(Other other) {
         boolean isMoveUnderWay =
                 isSwitching()
@@ -196,8 +207,8 @@ record StoreRule(
     }
 
     /**
-     * Returns whether this node names the store that most nodes name. In a tie, the store of the
-     * node with the lowest id wins.
+     * Returns whether this node is configured with the same store as most nodes. In a tie, the
+     * store of the node with the lowest id wins.
      */
     private boolean isMostNamed() {
         NavigableMap<NodeId, String> named = new TreeMap<>(Map.of(self, address));

@@ -109,7 +109,7 @@ final class AccessCodec implements SubjectCodec<AccessCommand, AccessView> {
         };
     }
 
-    /** Returns whether a part of a snapshot with this kind is a user or a permission. */
+    /** Returns whether snapshot parts of this kind contain a user or a permission. */
     static boolean isUserOrPermission(int kind) {
         return kind == USER || kind == PERMISSION;
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads fields in the order in which {@link ByteWriter} has written them.
  *
- * <p>Fails: every method with {@link CodecException} if the bytes end within the field.
+ * <p>Every method throws {@link CodecException} if the data ends in the middle of a field.
  */
 public final class ByteReader {
     private final ByteBuffer bytes;
@@ -24,15 +24,18 @@ public final class ByteReader {
         this(ByteBuffer.wrap(bytes));
     }
 
-    /** Creates a reader of the rest of a buffer, which has an array and keeps its position. */
+    /**
+     * Creates a reader for the remaining bytes of a buffer. The buffer must be backed by an array.
+     * Its position is not changed.
+     */
     public ByteReader(ByteBuffer bytes) {
         this(bytes, null);
     }
 
     /**
-     * Creates a reader that shares equal strings.
+     * Creates a reader that reuses equal strings to save memory.
      *
-     * @param strings strings that {@link #word} has read before
+     * @param strings the pool of strings that {@link #word} has read before
      */
     public ByteReader(ByteBuffer bytes, @Nullable StringPool strings) {
         this.bytes = bytes.slice();
@@ -46,7 +49,7 @@ public final class ByteReader {
     public boolean flag() {
         int value = int8();
         if (value > 1) {
-            throw broken("a flag of " + value + " (expected: 0 or 1)");
+            throw broken("a flag with the value " + value + " (expected: 0 or 1)");
         }
         return value == 1;
     }
@@ -68,7 +71,10 @@ public final class ByteReader {
         return new String(bytes.array(), pass(size), size, UTF_8);
     }
 
-    /** Reads a text that often occurs again, such as the name of a group. */
+    /**
+     * Reads a text that is likely to repeat, such as the name of a group. Equal texts share one
+     * string if this reader has a pool.
+     */
     public String word() {
         if (strings == null) {
             return text();
@@ -77,7 +83,7 @@ public final class ByteReader {
         return strings.text(bytes.array(), pass(size), size);
     }
 
-    /** Reads a constant by its name. */
+    /** Reads an enum constant that is stored by name. */
     public <E extends Enum<E>> E constant(Class<E> constants) {
         String name = word();
         try {
@@ -110,7 +116,10 @@ public final class ByteReader {
         return values;
     }
 
-    /** Returns a reader of an enclosed field, and skips the field. */
+    /**
+     * Reads a nested field, which is prefixed with its length, and returns a separate reader for
+     * its content.
+     */
     public ByteReader enclosed() {
         int size = size("field");
         ByteBuffer inner = bytes.slice(bytes.position(), size);
@@ -118,7 +127,10 @@ public final class ByteReader {
         return new ByteReader(inner, strings);
     }
 
-    /** Returns whether bytes are left: fields that a newer version has added at the end. */
+    /**
+     * Returns whether unread bytes remain. Callers use this to detect fields that a newer version
+     * has added at the end.
+     */
     public boolean hasMore() {
         return bytes.hasRemaining();
     }
@@ -126,7 +138,7 @@ public final class ByteReader {
     /**
      * Checks that all bytes have been read.
      *
-     * @throws CodecException if some are left
+     * @throws CodecException if unread bytes remain
      */
     public void end() {
         if (bytes.hasRemaining()) {
@@ -135,12 +147,13 @@ public final class ByteReader {
     }
 
     public CodecException broken(String what) {
-        return new CodecException(what + " at byte " + bytes.position() + " of " + bytes.limit());
+        return new CodecException(
+                "found " + what + " at byte " + bytes.position() + " of " + bytes.limit());
     }
 
     /**
-     * Reads a length or count. It cannot exceed the bytes that are left, as each item takes one at
-     * least.
+     * Reads a length or a count. The value must not exceed the number of remaining bytes, because
+     * each item needs at least one byte.
      */
     private int size(String what) {
         int size = int32();
@@ -157,7 +170,7 @@ public final class ByteReader {
         return size;
     }
 
-    /** Skips that many bytes; returns where they are in the array. */
+    /** Skips {@code size} bytes, and returns the array offset of the first skipped byte. */
     private int pass(int size) {
         int at = bytes.position();
         bytes.position(at + size);
@@ -166,7 +179,7 @@ public final class ByteReader {
 
     private ByteBuffer next(int size) {
         if (bytes.remaining() < size) {
-            throw broken("the end, but " + size + " more bytes expected,");
+            throw broken("the end of the data instead of " + size + " more bytes");
         }
         return bytes;
     }

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Writes fields to a growing array: numbers big-endian, texts as length and UTF-8. */
+/**
+ * Writes fields to a growing array. Numbers are big-endian. A text is written as its length,
+ * followed by its UTF-8 bytes.
+ */
 public final class ByteWriter {
     private static final int FIRST_BYTES = 256;
 
@@ -60,7 +63,7 @@ public final class ByteWriter {
                 });
     }
 
-    /** Returns the size of what has been written. Unit: bytes. */
+    /** Returns the number of bytes written so far. */
     public int size() {
         return bytes.position();
     }

@@ -15,42 +15,47 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
- * File that consists of parts with a checksum each, so that missing or changed data is noticed.
- * Format: magic number, version; parts, each with its length and CRC32C; a length of -1, and the
- * number of parts.
+ * A file that consists of parts. Each part has a checksum, so that missing or changed data is
+ * detected.
+ *
+ * <p>The file begins with a magic number and a version. The parts follow, each with its length and
+ * CRC32C. The file ends with the length -1 and the number of parts.
  */
 public record ChecksummedFile(Path file, Kind kind) {
     private static final int END = -1;
     private static final int HEADER_BYTES = Long.BYTES + Integer.BYTES;
 
-    /** Size of length and checksum of a part. */
+    /** The size of the length and the checksum that precede each part. */
     private static final int FRAME_BYTES = 2 * Integer.BYTES;
 
     private static final int BUFFER_BYTES = 1 << 16;
 
     /**
-     * Type of such a file.
+     * A type of checksummed file.
      *
-     * @param name name in messages
-     * @param magic number at the beginning of the file
-     * @param version version of the format of the parts that is written
-     * @param oldest oldest version that is still read
+     * @param name the name of the type in messages
+     * @param magic the number at the beginning of the file
+     * @param version the format version that is written
+     * @param oldest the oldest format version that can still be read
      */
     public record Kind(String name, long magic, int version, int oldest) {
-        /** Creates a type of which only the present version is read. */
+        /** Creates a file type that can read only the current format version. */
         public Kind(String name, long magic, int version) {
             this(name, magic, version, version);
         }
     }
 
     /**
-     * Replaces the file at once, so that a crash of the process leaves the old one or the new one.
+     * Replaces the file atomically. If the process crashes, either the old or the new file remains.
      */
     public void replace(Consumer<Consumer<byte[]>> parts) throws IOException {
         AtomicFile.replace(file, next -> new ChecksummedFile(next, kind).write(parts));
     }
 
-    /** Writes the file with all parts that {@code parts} hands over. The caller syncs it. */
+    /**
+     * Writes the file with all parts that {@code parts} supplies. The caller must sync the file to
+     * disk.
+     */
     public void write(Consumer<Consumer<byte[]>> parts) throws IOException {
         try (DataOutputStream out =
                 new DataOutputStream(
@@ -83,13 +88,14 @@ public record ChecksummedFile(Path file, Kind kind) {
     /**
      * Reads the file, part by part.
      *
-     * @throws IOException with one line that names the file, the place and the fault
+     * @throws IOException if the file is invalid. Its one-line message names the file, the position
+     *     and the problem.
      */
     public void read(Consumer<ByteBuffer> parts) throws IOException {
         try (DataInputStream in =
                 new DataInputStream(
                         new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES))) {
-            expect(in.readLong() == kind.magic(), "is no " + kind.name() + " of Pharos");
+            expect(in.readLong() == kind.magic(), "is not a valid " + kind.name() + " of Pharos");
             int version = in.readInt();
             expect(
                     version >= kind.oldest() && version <= kind.version(),
@@ -97,7 +103,7 @@ public record ChecksummedFile(Path file, Kind kind) {
                             + version
                             + " (expected: "
                             + kind.version()
-                            + "; a newer Pharos has written it)");
+                            + "; it was written by a newer release of Pharos)");
             readParts(in, parts);
         } catch (EOFException e) {
             throw new IOException(damagedAt(Files.size(file)) + "it ends too early", e);
@@ -108,7 +114,7 @@ public record ChecksummedFile(Path file, Kind kind) {
         long at = HEADER_BYTES;
         int count = 0;
         for (int length = in.readInt(); length != END; length = in.readInt()) {
-            expectAt(at, length > 0, "part " + count + " has the length " + length);
+            expectAt(at, length > 0, "part " + count + " has the invalid length " + length);
             int checksum = in.readInt();
             byte[] part = in.readNBytes(length);
             expectAt(at, part.length == length, "it ends within part " + count);

@@ -1,6 +1,6 @@
 package dev.pharos.server.cluster.codec;
 
-/** Bytes that are damaged, or were written in a version that this node does not know. */
+/** Thrown when data is damaged, or was written in a format version that this node does not know. */
 public final class CodecException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Binary format of a log entry: a format version in one byte, two numbers that identify the
- * proposal, the number of commands; then each command with its length, its type in one byte, and
- * its fields. Version 1 has no proposal numbers.
+ * Binary format of a log entry. An entry begins with a one-byte format version, two numbers that
+ * identify the proposal, and the number of commands. Each command follows with its length, a
+ * one-byte type, and its fields. Version 1 does not have the two proposal numbers.
  *
- * <p>A field that is added, moved or dropped makes a new version. A node reads its own version and
- * all before it. The number of a type is never reused.
+ * <p>If you add, move or remove a field, increase the version. A node reads its own version and all
+ * earlier versions. Never reuse a type number.
  */
 public final class CommandBatchCodec {
     private static final int VERSION = 2;
@@ -21,7 +21,7 @@ public final class CommandBatchCodec {
 
     private CommandBatchCodec() {}
 
-    /** Encodes one command as it stands in an entry. */
+    /** Encodes one command in the form that it has inside a log entry. */
     public static byte[] encode(Command<?> command, Subjects subjects) {
         ByteWriter out = new ByteWriter();
         switch (command) {
@@ -32,7 +32,7 @@ public final class CommandBatchCodec {
         return out.toBytes();
     }
 
-    /** Encodes a command of this release. */
+    /** Encodes one command, using {@link Subjects#STANDARD}. */
     public static byte[] encode(Command<?> command) {
         return encode(command, Subjects.STANDARD);
     }
@@ -54,26 +54,26 @@ public final class CommandBatchCodec {
         return entry.flip();
     }
 
-    /** Builds an entry without commands, for which nobody waits. */
+    /** Builds an entry that has no commands. No caller waits for its result. */
     public static ByteBuffer emptyEntry() {
         return entry(ProposalId.NONE, List.of());
     }
 
     /**
-     * Decodes an entry. The buffer keeps its position.
+     * Decodes an entry without changing the position of the buffer.
      *
-     * @throws CodecException with what was found, what is expected, and the place
+     * @throws CodecException if the entry is invalid
      */
     public static CommandBatch batch(ByteBuffer entry) {
         return batch(entry, Subjects.STANDARD);
     }
 
-    /** Decodes an entry that may have commands of these subjects. */
+    /** Decodes an entry, using the codecs of the given subjects. */
     public static CommandBatch batch(ByteBuffer entry, Subjects subjects) {
         return batch(new ByteReader(entry), subjects);
     }
 
-    /** Decodes an entry, sharing equal strings with those decoded before. */
+    /** Decodes an entry, and reuses equal strings from the pool to save memory. */
     public static CommandBatch batch(ByteBuffer entry, StringPool strings, Subjects subjects) {
         return batch(new ByteReader(entry, strings), subjects);
     }
@@ -102,7 +102,7 @@ public final class CommandBatchCodec {
                                     + version
                                     + " (expected: at most "
                                     + VERSION
-                                    + "; a newer Pharos has written it)");
+                                    + "; it was written by a newer release of Pharos)");
         };
     }
 

@@ -39,7 +39,7 @@ final class ConfigCommandCodec {
     private static final int UPDATE_NAMESPACE = 6;
     private static final int REMOVE_NAMESPACE = 7;
     private static final int LIMIT_CAPACITY = 8;
-    private static final int TRIM_HISTORY = 10; // type 9 had one limit less
+    private static final int TRIM_HISTORY = 10; // Type 9 was an older form with only one limit.
     private static final int PUBLISH_ALWAYS_EXPECTING = 11;
     private static final int CHANGE_SET = 12;
     private static final int CANCEL_PUBLICATION = 13;
@@ -152,7 +152,7 @@ final class ConfigCommandCodec {
             case REMOVE_NAMESPACE -> new RemoveNamespace(namespace(in), in.int64());
             case LIMIT_CAPACITY -> new LimitCapacity(subject(in), update(in), in.int64());
             case TRIM_HISTORY -> new TrimHistory(in.int64(), in.int64(), in.int64());
-            default -> throw in.broken("a configuration command of type " + type);
+            default -> throw in.broken("a configuration command of the unknown type " + type);
         };
     }
 
@@ -199,7 +199,7 @@ final class ConfigCommandCodec {
         if (type != CHANGE_SET && read(type, in) instanceof Step step) {
             return step;
         }
-        throw in.broken("a command of type " + type + " within a change set");
+        throw in.broken("a command of type " + type + ", which is not allowed in a change set,");
     }
 
     static void replacements(ByteWriter out, Replacements replacements) {

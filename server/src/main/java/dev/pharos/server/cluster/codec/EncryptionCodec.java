@@ -12,7 +12,7 @@ import dev.pharos.core.encryption.EncryptionView.NodeKeys;
 import dev.pharos.core.encryption.EncryptionView.Phase;
 import dev.pharos.core.model.NodeId;
 
-/** Binary format of the state of the encryption. */
+/** Binary format of the encryption commands and state. */
 final class EncryptionCodec implements SubjectCodec<EncryptionCommand, EncryptionView> {
     private static final int SURVEY = 104;
     private static final int BEGIN = 105;

@@ -4,8 +4,8 @@ import dev.pharos.core.config.HistoryRow;
 import java.nio.ByteBuffer;
 
 /**
- * Binary format of a history row's body, which is the earlier content and description of a
- * configuration: a format version in one byte, then the fields.
+ * Binary format of the body of a history row. The body is the earlier content and description of a
+ * configuration. It is stored as a one-byte format version, followed by the fields.
  */
 public final class HistoryBodyCodec {
     private static final int VERSION = 1;
@@ -24,7 +24,7 @@ public final class HistoryBodyCodec {
     /**
      * Decodes a body.
      *
-     * @throws CodecException with what was found, what is expected, and the place
+     * @throws CodecException if the body is invalid
      */
     public static HistoryRow.Body decode(ByteBuffer bytes) {
         ByteReader in = new ByteReader(bytes);

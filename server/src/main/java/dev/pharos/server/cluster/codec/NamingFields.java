@@ -4,7 +4,7 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 
-/** Binary format of services' names, of instances and of their addresses. */
+/** Binary format of service names, instances and instance addresses. */
 public final class NamingFields {
     private NamingFields() {}
 

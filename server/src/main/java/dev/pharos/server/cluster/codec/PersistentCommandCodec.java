@@ -26,8 +26,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Binary format of commands for services, persistent instances, overrides by operators, and
- * settings of naming.
+ * Binary format of the commands for services, persistent instances, operator overrides and naming
+ * settings.
  */
 final class PersistentCommandCodec {
     private static final int PERSIST = 33;
@@ -147,7 +147,7 @@ final class PersistentCommandCodec {
                             service, in.each(NamingFields::address), in.each(ByteReader::text));
             case MARK_HEALTH -> new MarkHealth(service, NamingFields.address(in), in.flag());
             case REMOVE_OVERRIDES -> new RemoveOverrides(service, overrides(in));
-            default -> throw in.broken("a service command of type " + type);
+            default -> throw in.broken("a service command of the unknown type " + type);
         };
     }
 
@@ -162,9 +162,9 @@ final class PersistentCommandCodec {
                 .orElseThrow(
                         () ->
                                 in.broken(
-                                        "the unknown switch "
+                                        "the unknown naming setting "
                                                 + word
-                                                + " (a newer Pharos has written it)"));
+                                                + " (written by a newer release of Pharos)"));
     }
 
     private static void override(ByteWriter out, InstanceOverride override) {
@@ -203,7 +203,8 @@ final class PersistentCommandCodec {
         out.texts(definition.metadata());
         out.text(definition.selector().type());
         out.text(definition.selector().expression());
-        // The name inside is written too, but the map's key is what counts.
+        // Each cluster name is written twice: as the map key and inside the cluster. The reader
+        // builds the map from the keys.
         out.int32(definition.clusters().size());
         definition
                 .clusters()
@@ -215,7 +216,7 @@ final class PersistentCommandCodec {
     }
 
     static ServiceDefinition definition(ByteReader in) {
-        float threshold = (float) in.float64(); // exact, as every float is a double
+        float threshold = (float) in.float64(); // Lossless: the value was a float.
         NavigableMap<String, String> metadata = in.texts();
         Selector selector = new Selector(in.text(), in.text());
         NavigableMap<String, InstanceCluster> clusters = new TreeMap<>();

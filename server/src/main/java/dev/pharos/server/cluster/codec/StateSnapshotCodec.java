@@ -27,19 +27,19 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Binary format of a state snapshot: one part with the counters, then one for each configuration,
- * history row, service and so on. A part is its kind in one byte, and its fields. The number of a
- * kind is never reused.
+ * Binary format of a state snapshot. The first part contains the counters. Each configuration,
+ * history row, service and so on follows as a separate part. A part consists of a one-byte kind and
+ * its fields. Never reuse a kind number.
  */
 public final class StateSnapshotCodec {
     private static final int COUNTERS = 1;
     private static final int VIEW = 2;
-    private static final int ROW = 7; // kind 3 included the content
+    private static final int ROW = 7; // Kind 3 was an older row format that included the content.
     private static final int NAMESPACE = 4;
     private static final int CAPACITY = 5;
     private static final int SERVICE = 6;
     private static final int SETTING = 8;
-    private static final int LEVEL = 13; // kinds 9 to 12 are the accounts'
+    private static final int LEVEL = 13; // AccessCodec uses the kinds 9 to 12.
     private static final int RECEIPT = 14;
 
     private StateSnapshotCodec() {}
@@ -48,15 +48,19 @@ public final class StateSnapshotCodec {
         return (kind >= COUNTERS && kind <= SETTING) || kind == LEVEL || kind == RECEIPT;
     }
 
-    /** Passes on all parts of a snapshot of this release. */
+    /** Encodes a snapshot, using {@link Subjects#STANDARD}, and passes each part to {@code to}. */
     public static void write(StateSnapshot snapshot, Consumer<byte[]> to) {
         write(snapshot, Subjects.STANDARD, to);
     }
 
-    /** Passes on all parts, in the order in which they must be read. */
+    /**
+     * Encodes a snapshot, and passes its parts to {@code to} in the order in which they must be
+     * read.
+     */
     public static void write(StateSnapshot snapshot, Subjects subjects, Consumer<byte[]> to) {
         Invariant.check(
-                subjects.all().containsAll(snapshot.views().keySet()), "a codec for each subject");
+                subjects.all().containsAll(snapshot.views().keySet()),
+                "every subject in the snapshot must have a codec");
         Parts parts = new Parts(to);
         ConfigState.Snapshot configs = snapshot.configs();
         parts.add(COUNTERS, StateSnapshotCodec::counters, configs.counters());
@@ -105,7 +109,7 @@ public final class StateSnapshotCodec {
         private PublicationReceipt receipt = PublicationReceipt.NONE;
         private int level;
 
-        /** Creates a builder for the subjects of this release. */
+        /** Creates a builder that uses {@link Subjects#STANDARD}. */
         public SnapshotBuilder() {
             this(Subjects.STANDARD);
         }
@@ -115,9 +119,9 @@ public final class StateSnapshotCodec {
         }
 
         /**
-         * Adds a part.
+         * Decodes a part and adds it to the snapshot.
          *
-         * @throws CodecException with what was found, what is expected, and the place
+         * @throws CodecException if the part is invalid
          */
         public void add(ByteBuffer part) {
             ByteReader in = new ByteReader(part, strings);
@@ -140,7 +144,8 @@ public final class StateSnapshotCodec {
             in.end();
         }
 
-        @SuppressWarnings("unchecked") // each view is stored under its subject
+        // The cast is safe because each view is stored under its own subject.
+        @SuppressWarnings("unchecked")
         private <V> void add(SubjectCodec<?, V> codec, int kind, ByteReader in) {
             V view = (V) subjectViews.computeIfAbsent(codec.subject(), Subject::empty);
             subjectViews.put(codec.subject(), codec.readPart(view, kind, in));
@@ -252,7 +257,7 @@ public final class StateSnapshotCodec {
                 return operation;
             }
         }
-        throw in.broken("a history row of the unknown operation " + letter);
+        throw in.broken("a history row with the unknown operation " + letter);
     }
 
     static void stamp(ByteWriter out, Configuration.AuditStamp auditStamp) {

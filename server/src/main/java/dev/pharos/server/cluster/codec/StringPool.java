@@ -6,11 +6,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cache of short strings that occur again and again, such as names of groups: equal ones are
- * shared. Sharing saves memory, and maps are faster when they compare a string with itself.
+ * A cache of short strings that occur often, such as group names. Equal strings share one object.
+ * This saves memory, and speeds up map lookups because identical objects compare quickly.
  *
- * <p>Limit: {@value #SIZE} strings of {@value #SIZE_MAX} bytes; a new one replaces an older one.
- * Thread: one at a time.
+ * <p>The cache holds up to {@value #SIZE} strings of at most {@value #SIZE_MAX} bytes each. A new
+ * string may replace an older string. Not thread-safe.
  */
 public final class StringPool {
     private static final int SIZE = 1 << 10;
@@ -18,7 +18,7 @@ public final class StringPool {
 
     private final @Nullable String[] known = new @Nullable String[SIZE];
 
-    /** Returns the text that these bytes are in UTF-8. */
+    /** Decodes UTF-8 bytes, and returns the cached string if there is an equal one. */
     String text(byte[] utf8, int from, int size) {
         if (size > SIZE_MAX) {
             return new String(utf8, from, size, UTF_8);
@@ -26,7 +26,7 @@ public final class StringPool {
         int hash = 0;
         for (int i = from; i < from + size; i++) {
             if (utf8[i] < 0) {
-                return new String(utf8, from, size, UTF_8); // not ASCII, so lengths differ
+                return new String(utf8, from, size, UTF_8); // Only ASCII is cached.
             }
             hash = 31 * hash + utf8[i];
         }

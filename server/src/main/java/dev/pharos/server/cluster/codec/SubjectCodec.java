@@ -6,12 +6,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Binary format of a subject: its commands in the log, and its view in snapshots and backups. A
- * command begins with its type and a part with its kind, in one byte. Subjects share both sets of
- * numbers, and a number is never reused.
+ * Binary format of a {@link Subject}. It covers the subject's commands in the log, and its view in
+ * snapshots and backups.
+ *
+ * <p>A command begins with a one-byte type, and a snapshot part begins with a one-byte kind. Type
+ * numbers and kind numbers must each be unique across all subjects, and must never be reused.
  */
 public interface SubjectCodec<C extends Command<?>, V> {
-    /** Receiver of the parts of a snapshot. */
+    /** Encodes the parts of a snapshot and passes them to a consumer. */
     record Parts(Consumer<byte[]> to) {
         public <T> void add(int kind, BiConsumer<ByteWriter, T> fields, T value) {
             ByteWriter out = new ByteWriter();
@@ -32,12 +34,15 @@ public interface SubjectCodec<C extends Command<?>, V> {
 
     boolean hasKind(int kind);
 
-    /** Writes a view in small parts, such as one for each item. */
+    /** Writes a view as small snapshot parts, for example one part for each item. */
     void writeParts(V view, Parts parts);
 
-    /** Returns the view with one more part. */
+    /** Reads one snapshot part, and returns the view with that part added. */
     V readPart(V view, int kind, ByteReader in);
 
-    /** Returns whether a backup that is taken without a login must leave the subject out. */
+    /**
+     * Returns whether the subject contains secrets. Such a subject is omitted from backups that are
+     * taken without a login.
+     */
     boolean isSecret();
 }

@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The subjects of a node besides configurations and services, each with its codec. */
+/**
+ * The codecs of a node's {@link Subject subjects}. Configurations and services are not included,
+ * because they have their own state machines.
+ */
 public record Subjects(List<SubjectCodec<?, ?>> codecs) {
-    /** The subjects of this release. A new one is added here. */
+    /** The subjects of this release. Add the codec of a new subject here. */
     public static final Subjects STANDARD =
             new Subjects(
                     List.of(
@@ -20,9 +23,9 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
                             new WebhookCodec()));
 
     private static final int NUMBERS = 256;
-    private static final String NEWER = " (a newer Pharos has written it)";
+    private static final String NEWER = " (written by a newer release of Pharos)";
 
-    /** Fails: {@code IllegalArgumentException} if two codecs have the same type or kind. */
+    /** Throws {@code IllegalArgumentException} if two codecs use the same type or kind number. */
     public Subjects {
         codecs = List.copyOf(codecs);
         for (int number = 0; number < NUMBERS; number++) {
@@ -36,7 +39,8 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
                 kinds += codec.hasKind(number) ? 1 : 0;
             }
             if (types > 1 || kinds > 1) {
-                throw new IllegalArgumentException("two subjects have the type or kind " + number);
+                throw new IllegalArgumentException(
+                        "two codecs use the same type or kind number: " + number);
             }
         }
     }
@@ -45,20 +49,24 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
         return codecs.stream().<Subject<?, ?>>map(SubjectCodec::subject).toList();
     }
 
-    /** Returns whether a part of a snapshot belongs to a secret subject. */
+    /** Returns whether a snapshot part belongs to a subject that contains secrets. */
     public boolean isSecret(ByteBuffer part) {
         int kind = Byte.toUnsignedInt(part.get(part.position()));
         return codecs.stream().anyMatch(codec -> codec.hasKind(kind) && codec.isSecret());
     }
 
-    /** Returns whether a part of a snapshot is a user with its roles, or a permission. */
+    /** Returns whether a snapshot part contains a user (with roles) or a permission. */
     public static boolean isUserOrPermission(ByteBuffer part) {
         return AccessCodec.isUserOrPermission(Byte.toUnsignedInt(part.get(part.position())));
     }
 
     SubjectCodec<?, ?> of(Command<?> command) {
         return find(one -> one.subject().commands().isInstance(command))
-                .orElseThrow(() -> new IllegalArgumentException("no codec: " + command.getClass()));
+                .orElseThrow(
+                        () ->
+                                new IllegalArgumentException(
+                                        "no codec is registered for the command "
+                                                + command.getClass()));
     }
 
     SubjectCodec<?, ?> ofType(int type, ByteReader in) {

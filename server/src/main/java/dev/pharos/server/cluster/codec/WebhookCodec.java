@@ -119,7 +119,7 @@ final class WebhookCodec implements SubjectCodec<WebhookCommand, WebhookView> {
         };
     }
 
-    /** URLs carry tokens. */
+    /** Returns true, because webhook URLs contain access tokens. */
     @Override
     public boolean isSecret() {
         return true;

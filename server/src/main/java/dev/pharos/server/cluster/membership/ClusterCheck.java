@@ -14,9 +14,12 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** Finds what is wrong with the cluster, as this node sees it. Thread: one at a time. */
+/** Finds problems of the cluster, as seen from this node. Not thread-safe. */
 public final class ClusterCheck {
-    /** Checks that a restart of a node or an edit of the lists may take without a finding. */
+    /**
+     * A problem becomes a finding only after it has lasted for this many checks. This leaves time
+     * to restart a node or to edit the seed lists.
+     */
     private static final int LASTING_CHECKS = 4;
 
     private static final int ELECTIONS_MAX = 5;
@@ -57,13 +60,15 @@ public final class ClusterCheck {
         list.finding().ifPresent(all::add);
         List<Finding> obstacles = membership.obstacles(observation);
         String own = observation.ownAddress().toString();
-        if (obstacles.stream().anyMatch(one -> one.place().equals(own))) { // it is meant to leave
+        // The node is supposed to leave, so a missing list entry is no mistake.
+        if (obstacles.stream().anyMatch(one -> one.place().equals(own))) {
             all.removeIf(one -> one.kind() == FindingKind.NODE_NOT_LISTED);
         }
         all.addAll(obstacles);
         if (!observation.hasLeader()) {
             Finding reason = NoLeaderReason.explain(status).finding();
-            // The last resort is for operators, and not for the 503 that every client gets.
+            // MAJORITY_AWAY includes emergency recovery advice. It is shown only to operators, and
+            // not in the 503 response that clients get.
             all.add(
                     reason.kind() == FindingKind.NO_MAJORITY
                             ? FindingKind.MAJORITY_AWAY.at(reason.place(), reason.causeText())
@@ -80,7 +85,10 @@ public final class ClusterCheck {
         return all;
     }
 
-    /** Several terms between two checks count once: this node may have been away. */
+    /**
+     * Records an election if the term has changed. Several terms between two checks count as one
+     * election, because this node may have been disconnected.
+     */
     private void countElection(long now) {
         if (term != 0 && now != term) {
             electionMillis.add(runtime.steadyMillis());

@@ -15,20 +15,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides what a node does that does not belong to a cluster yet. A cluster is founded exactly
- * once: by the node with the lowest id, after all listed nodes have reported the same list and that
- * they have no data. If one node has data, that node founds the cluster, and the others join it.
+ * The next step for a node that does not belong to a cluster yet.
+ *
+ * <p>A cluster is founded exactly once. The node with the lowest id founds it, after all listed
+ * nodes have reported that they have the same seed list and no data. If one node has data, that
+ * node founds the cluster, and the other nodes join it.
  */
 sealed interface ClusterFormation {
     /**
-     * Wait for other nodes. {@code isBrief} means that the cause will pass by itself in a moment.
+     * The node waits for other nodes. {@code isBrief} means that the wait will end soon without an
+     * operator's help.
      */
     record Waiting(Finding finding, boolean isBrief) implements ClusterFormation {
         Waiting(Finding finding) {
             this(finding, false);
         }
 
-        /** {@code step}: what is going on, as a text or a {@link Phrase}. */
+        /**
+         * Returns a brief wait. {@code step} is a string or a {@link Phrase} that says what is
+         * happening.
+         */
         static Waiting briefly(Object step) {
             return new Waiting(FindingKind.LEADER_EXPECTED.at(ClusterFindings.CLUSTER, step), true);
         }
@@ -42,14 +48,15 @@ sealed interface ClusterFormation {
         }
     }
 
-    /** Found a new cluster. */
+    /** The node founds a new cluster. */
     record Found() implements ClusterFormation {}
 
     /**
-     * All nodes that a DNS name resolves to are up and agree. The name may still be filling with
-     * further nodes, so this has to be stable for a while before one of them founds the cluster.
+     * The node waits until the set of nodes behind a DNS name is stable. All nodes that the name
+     * resolves to are up and agree, but more nodes may still be added to the name. So the cluster
+     * is founded only after the set has been unchanged for a while.
      *
-     * @param nodes their ids, the lowest first
+     * @param nodes the ids of the nodes, in ascending order
      */
     record AwaitStability(SeedNodes seeds, List<NodeId> nodes) implements ClusterFormation {
         public AwaitStability {
@@ -70,10 +77,12 @@ sealed interface ClusterFormation {
         }
     }
 
-    /** Join an existing cluster. */
+    /** The node joins an existing cluster. */
     record Join(String cluster) implements ClusterFormation {}
 
-    /** Refuse to take part, because waiting does not help. */
+    /**
+     * The node refuses to take part in the cluster, because of a problem that waiting cannot fix.
+     */
     record Refuse(Finding finding) implements ClusterFormation {
         String cause() {
             return finding.cause();
@@ -106,7 +115,7 @@ sealed interface ClusterFormation {
                 : decideWithoutData(observation);
     }
 
-    /** Returns a conflict that only an operator can resolve. */
+    /** Returns a refusal if there is a conflict that only an operator can resolve. */
     private static Optional<Refuse> refusal(ClusterObservation observation) {
         Optional<SeedStatus> copy = observation.findDuplicate();
         if (copy.isPresent()) {
@@ -133,7 +142,10 @@ sealed interface ClusterFormation {
         return Optional.empty();
     }
 
-    /** Describes the conflict between this node's data and that of other nodes. */
+    /**
+     * Returns the refusal for a node that has data while other nodes also have data or already
+     * belong to a cluster.
+     */
     private static Refuse dataConflict(
             ClusterObservation observation, List<SeedStatus> clusters, List<SeedStatus> filled) {
         Phrase hasData = new Phrase("the node at {node} has data too", "节点 {node} 也有数据");
@@ -151,7 +163,9 @@ sealed interface ClusterFormation {
                 .with(seed.seed(), seed.cluster().orElseThrow());
     }
 
-    /** Decides among nodes that all have no data. */
+    /**
+     * Decides the next step when this node has no data and no reachable node belongs to a cluster.
+     */
     private static ClusterFormation decideWithoutData(ClusterObservation observation) {
         Optional<SeedNodes> excluded = observation.excluded();
         List<SeedStatus> counted =
@@ -202,7 +216,7 @@ sealed interface ClusterFormation {
     private static Phrase describeMissing(SeedStatus seed) {
         Phrase reason =
                 seed.reached()
-                        ? new Phrase("it has not reported its list yet", "尚未报告其列表")
+                        ? new Phrase("it has not reported its seed list yet", "尚未报告其列表")
                         : seed.problem().phrase();
         return new Phrase("{node} ({reason})", "{node}（{reason}）").with(seed.seed(), reason);
     }
@@ -216,7 +230,7 @@ sealed interface ClusterFormation {
         if (filled.isPresent()) {
             return Waiting.briefly(
                     new Phrase(
-                                    "the node at {node} has data, and founds the cluster",
+                                    "the node at {node} has data, so it is founding the cluster",
                                     "节点 {node} 有数据，由它建立集群")
                             .with(filled.get().seed()));
         }
@@ -248,7 +262,7 @@ sealed interface ClusterFormation {
                 ? new Found()
                 : Waiting.briefly(
                         new Phrase(
-                                        "all nodes are up, and {node} founds the cluster",
+                                        "all nodes are up, and {node} is founding the cluster",
                                         "所有节点均已启动，由 {node} 建立集群")
                                 .with(lowest));
     }

@@ -14,9 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Founds or joins a cluster for a node that belongs to none, and remembers why the node waits.
+ * Founds or joins a cluster while this node does not belong to any cluster. It also remembers why
+ * the node is waiting.
  *
- * <p>Thread: {@link #form} and {@link #found} one at a time; they may block. All others: any.
+ * <p>{@link #form} and {@link #found} may block, and must not be called concurrently. All other
+ * methods are thread-safe.
  */
 final class ClusterFounder {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
@@ -43,19 +45,23 @@ final class ClusterFounder {
         formation = now;
     }
 
-    /** Returns the nodes without which an operator has allowed the cluster to form. */
+    /**
+     * Returns the missing nodes that an operator has excluded, so that the cluster can form without
+     * them.
+     */
     Optional<SeedNodes> excluded() {
         return excluded;
     }
 
-    /** Lets the cluster form although the nodes in {@code text} are missing. */
+    /** Allows the cluster to form without the nodes whose addresses are in {@code text}. */
     void formWithout(String text) {
         Optional<String> cluster = parts.stateFile().content().cluster();
         if (cluster.isPresent()) {
             throw FaultException.failedPrecondition(
                     "cluster",
                     cluster.get(),
-                    "is founded already; to remove a node, delete it from all lists");
+                    "is founded already. To remove a node, delete it from the seed list of every"
+                            + " member");
         }
         SeedNodes seeds = SeedNodes.parse(text, "without", parts.self().address().port());
         for (SeedNode seed : seeds.seeds()) {
@@ -63,14 +69,14 @@ final class ClusterFounder {
                 throw FaultException.invalid(
                         "without",
                         seed.toString(),
-                        "nodes of the list " + parts.seedWatcher().current().seeds());
+                        "addresses from the seed list " + parts.seedWatcher().current().seeds());
             }
         }
         excluded = Optional.of(excluded.map(before -> before.union(seeds)).orElse(seeds));
-        LOG.info("forming without={}", seeds);
+        LOG.info("the cluster may now form without the missing nodes: without={}", seeds);
     }
 
-    /** Founds a cluster, joins one, or goes on waiting. */
+    /** Founds a cluster, joins a cluster, or continues to wait, depending on the observation. */
     void form(ConsensusGroup group, ClusterObservation observation) throws IOException {
         ClusterFormation now =
                 formationDelay.after(ClusterFormation.decide(observation), runtime.steadyMillis());
@@ -95,12 +101,17 @@ final class ClusterFounder {
     private static void log(ClusterFormation now) {
         switch (now) {
             case ClusterFormation.Waiting waiting ->
-                    LOG.info("waiting: {}; {}", waiting.cause(), waiting.remedy());
+                    LOG.info(
+                            "waiting to form a cluster: {}; {}", waiting.cause(), waiting.remedy());
             case ClusterFormation.AwaitStability awaitStability ->
-                    LOG.info("waiting: {}", awaitStability.cause());
+                    LOG.info("waiting to form a cluster: {}", awaitStability.cause());
             case ClusterFormation.Found _ -> LOG.info("founding a cluster");
             case ClusterFormation.Join join -> LOG.info("joining cluster={}", join.cluster());
-            case ClusterFormation.Refuse no -> LOG.warn("refused: {}; {}", no.cause(), no.remedy());
+            case ClusterFormation.Refuse no ->
+                    LOG.warn(
+                            "this node refuses to form or join a cluster: {}; {}",
+                            no.cause(),
+                            no.remedy());
         }
     }
 

@@ -23,12 +23,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Carries out what operators ask of a running cluster at this node. */
+/**
+ * Executes the maintenance commands that operators send to this node, such as a leader transfer or
+ * a drain.
+ */
 public final class ClusterMaintenance implements Maintenance {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(50);
 
-    /** Polls after a transfer in which this node must learn of the new leader. */
+    /** How many times this node checks for the new leader after a transfer, before it gives up. */
     private static final int POLLS_MAX = 100;
 
     private final NodeRuntime runtime;
@@ -47,7 +50,7 @@ public final class ClusterMaintenance implements Maintenance {
         this.raft = raft;
     }
 
-    /** Starts to answer other nodes that ask this one to hand the lead over. */
+    /** Creates the instance, and starts to handle leader transfer requests from other nodes. */
     public static ClusterMaintenance open(
             NodeRuntime runtime,
             ClusterMembership membership,
@@ -57,7 +60,9 @@ public final class ClusterMaintenance implements Maintenance {
         return new ClusterMaintenance(runtime, membership, trouble, raft);
     }
 
-    /** The message is the id of the new leader. */
+    /**
+     * Handles a leader transfer request from another node. The message is the id of the new leader.
+     */
     private static CompletionStage<byte[]> answer(byte[] message, RaftControl raft) {
         return CompletableFuture.completedStage(new String(message, StandardCharsets.UTF_8))
                 .thenCompose(id -> raft.transferLeadership(new NodeId(id)))
@@ -80,9 +85,9 @@ public final class ClusterMaintenance implements Maintenance {
             return CompletableFuture.completedStage(leader.address());
         }
         if (!isFitFollower(target)) {
-            String problem = target.problem().isEmpty() ? "it is no follower" : target.problem();
+            String problem = target.problem().isEmpty() ? "it is not a follower" : target.problem();
             throw refused(
-                    "node " + target.address() + " cannot lead: " + problem, "name another node");
+                    "node " + target.address() + " cannot lead: " + problem, "choose another node");
         }
         NodeId id = target.id().orElseThrow();
         CompletionStage<?> asked =
@@ -102,9 +107,10 @@ public final class ClusterMaintenance implements Maintenance {
                             throw refused(
                                     "the leader "
                                             + leader.address()
-                                            + " did not hand over: "
+                                            + " did not transfer the leadership: "
                                             + StageFailures.cause(failure).getMessage(),
-                                    "run pharos cluster transfer-leader there, or try again");
+                                    "try again, or run pharos cluster transfer-leader on the"
+                                            + " leader");
                         });
     }
 
@@ -115,8 +121,8 @@ public final class ClusterMaintenance implements Maintenance {
         } else if (polls == 0) {
             done.completeExceptionally(
                     refused(
-                            "node " + target.address() + " did not take over",
-                            "see pharos status"));
+                            "node " + target.address() + " did not become the leader in time",
+                            "check the nodes with pharos status"));
         } else {
             runtime.after(POLL, runtime.tasks(), () -> awaitLeader(target, polls - 1, done));
         }
@@ -134,7 +140,11 @@ public final class ClusterMaintenance implements Maintenance {
     private static Node successor(Cluster cluster) {
         return cluster.findSuccessor()
                 .or(() -> Optional.of(cluster.ownNode()).filter(ClusterMaintenance::isFitFollower))
-                .orElseThrow(() -> refused("no follower is fit to lead", "see pharos status"));
+                .orElseThrow(
+                        () ->
+                                refused(
+                                        "no healthy follower is available to become the leader",
+                                        "check the nodes with pharos status"));
     }
 
     private static boolean isFitFollower(Node node) {
@@ -168,10 +178,13 @@ public final class ClusterMaintenance implements Maintenance {
                 || others > voters.size() / 2) {
             return Optional.empty();
         }
+        String healthy =
+                "without this node, only %d of %d members are healthy"
+                        .formatted(others, voters.size());
         return Optional.of(
-                ("without this node %d of %d members run without trouble, which is no majority:"
-                                + " durable writes end when it stops")
-                        .formatted(others, voters.size()));
+                healthy
+                        + ", which is not a majority; durable writes will fail when this node"
+                        + " stops");
     }
 
     @Override
@@ -191,11 +204,13 @@ public final class ClusterMaintenance implements Maintenance {
     }
 
     /**
-     * Returns whether a member is down, and the majority would end without this node. If all
-     * running members report trouble, the whole cluster may be stopping, and they must not wait for
-     * each other. A member without its database does not report whether it is stopping.
+     * Returns whether a member is down and the cluster would lose its majority without this node.
      *
-     * @param running the trouble of each other member that can vote now
+     * <p>Returns false if all other running members report trouble. The whole cluster may be
+     * stopping then, and the members must not wait for each other. Any kind of trouble counts,
+     * because a member that has lost its database does not report whether it is stopping.
+     *
+     * @param running the reported trouble of each other member that can vote now
      */
     static boolean isNeededForMajority(int voters, List<NodeTrouble> running) {
         boolean isMemberDown = 1 + running.size() < voters;

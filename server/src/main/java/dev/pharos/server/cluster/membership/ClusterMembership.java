@@ -44,11 +44,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes this node a member of a cluster, and keeps the cluster's members in line with the seed
- * lists. A round of checks runs at regular intervals, and at once when something changes.
+ * Makes this node a member of a cluster, and keeps the cluster's members in sync with the seed
+ * lists. The work is done in rounds. A round runs at regular intervals, and immediately when
+ * something changes.
  *
- * <p>Thread: rounds run one after the other, and may block. All other methods may be called from
- * any thread.
+ * <p>Rounds run one after the other, and may block. All other methods are thread-safe.
  */
 public final class ClusterMembership implements FormationControl, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
@@ -73,7 +73,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     private volatile boolean empty = true;
     private volatile boolean isDeciding;
 
-    /** Whether the last write of the state file failed, so that it is out of date. */
+    /** Whether the last write of the state file failed, which leaves the file out of date. */
     private boolean isFileOutdated;
 
     private volatile StateMemoryLimits peerMemoryLimits = StateMemoryLimits.NONE;
@@ -84,17 +84,19 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     private volatile MembershipObserver observer = _ -> {};
 
     /**
-     * Intervals and timeouts.
+     * The intervals and timeouts of membership.
      *
-     * @param portOffset distance from a node's HTTP port to its peer port
-     * @param roundInterval interval between rounds if nothing changes
+     * @param portOffset the offset from a node's HTTP port to its peer port
+     * @param roundInterval the interval between rounds if nothing changes
      * @param reportMaxAge how long the report of a node is valid
-     * @param firstRoundTimeout how long a start waits until all listed nodes have been tried
-     * @param removalDelay how long a member must be missing from all lists before it is removed
-     * @param dnsRemovalDelay the same for a list by DNS name if the number of nodes is not set,
-     *     because the name drops nodes that are down
-     * @param stableTime how long the nodes behind a DNS name must agree before one of them founds
-     *     the cluster
+     * @param firstRoundTimeout how long a starting node waits for its first connection attempts to
+     *     all listed nodes
+     * @param removalDelay how long a member must be missing from all seed lists before it is
+     *     removed
+     * @param dnsRemovalDelay the removal delay if the list is a DNS name and the number of nodes is
+     *     not set. It is longer, because DNS also drops nodes that are only down.
+     * @param stableTime how long the nodes behind a DNS name must agree before the cluster is
+     *     founded
      */
     public record Timing(
             int portOffset,
@@ -118,10 +120,10 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     /**
-     * Components that membership works with.
+     * The components that membership uses.
      *
      * @param self the handshake that this node sends
-     * @param foundingHook further steps to be done before this node founds a cluster
+     * @param foundingHook the code that runs before this node founds a cluster
      */
     public record Dependencies(
             PeerConnections connections,
@@ -132,23 +134,23 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
             Memory memory) {}
 
     /**
-     * Memory available for replicated state.
+     * The memory that is available for replicated state.
      *
-     * @param own limits of this node
-     * @param assumed limits assumed for a node that does not report any
+     * @param own the limits of this node
+     * @param assumed the limits to assume for a node that does not report its limits
      */
     public record Memory(StateMemoryLimits own, StateMemoryLimits assumed) {
-        /** No limits. */
         public static final Memory UNLIMITED =
                 new Memory(StateMemoryLimits.NONE, StateMemoryLimits.NONE);
     }
 
-    /** Steps to be done before this node founds a cluster. */
+    /** Code that runs before this node founds a cluster. */
     public interface FoundingHook {
         /**
-         * Runs the steps, whose result is durable on return. May be repeated. Blocks.
+         * Runs the hook, and blocks until its result is safely on disk. May be called more than
+         * once.
          *
-         * @throws IOException in one line, why it failed
+         * @throws IOException if the hook fails, with a one-line reason
          */
         void run() throws IOException;
     }
@@ -179,11 +181,12 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     /**
-     * Starts the rounds. A node that was in a cluster before, or has data, takes part in the Raft
-     * group on return; one without data does so later. Blocks for a moment.
+     * Starts the membership rounds. If this node has data or was in a cluster before, it takes part
+     * in the Raft group before this method returns. A node without data joins later. Blocks
+     * briefly.
      *
-     * @param hasData whether the folder of the Raft group contains anything
-     * @throws IOException in one line, why this node cannot take part in its present state
+     * @param hasData whether the Raft folder contains any data
+     * @throws IOException if this node cannot take part in the cluster, with a one-line reason
      */
     public void start(ConsensusGroup raftGroup, boolean hasData) throws IOException {
         group = raftGroup;
@@ -227,7 +230,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     private ConsensusGroup group() {
         ConsensusGroup now = group;
         if (now == null) {
-            throw new IllegalStateException("not begun");
+            throw new IllegalStateException("the cluster membership has not been started");
         }
         return now;
     }
@@ -237,17 +240,19 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         return view;
     }
 
-    /** Order: before {@link #start}. */
+    /** Sets the observer of the rounds. Call this before {@link #start}. */
     public void setObserver(MembershipObserver next) {
         observer = next;
     }
 
-    /** Returns the refusal of a node whose store is not the cluster's store. */
+    /**
+     * Returns the error for clients if this node's configuration store is not the cluster's store.
+     */
     Optional<Fault> storeMismatch() {
         return observer.storeMismatch();
     }
 
-    /** Tells all nodes why this one is not fit to lead or to take clients. */
+    /** Reports to all nodes why this node should not be the leader or serve clients. */
     void reportTrouble(NodeTrouble now) {
         if (!now.equals(trouble)) {
             trouble = now;
@@ -255,19 +260,25 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         }
     }
 
-    /** Returns the trouble that a node reports; empty if it is silent, or of an earlier release. */
+    /**
+     * Returns the trouble that a node reports. The result is empty if the node has not reported
+     * recently, or runs an older release that does not report trouble.
+     */
     Optional<NodeTrouble> troubleOf(NodeId node) {
         return reports.of(node)
                 .filter(report -> report.sentAtMillis().isPresent())
                 .map(NodeReport::trouble);
     }
 
-    /** Sets the feature level that the log has used, which a node needs to be added. */
+    /**
+     * Sets the source of the highest feature level that the log has used. A new node is added only
+     * if it supports that level.
+     */
     public void requireLevel(IntSupplier level) {
         usedLevel = level;
     }
 
-    /** Returns why this node serves nothing, if it was removed from its cluster. */
+    /** Returns the error for clients if this node was removed from its cluster. */
     Optional<Fault> removedReason() {
         return removedReason;
     }
@@ -277,7 +288,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         return peerMemoryLimits;
     }
 
-    /** Returns why there is no leader, as far as this node can see. */
+    /** Returns why there is no leader, based on what this node knows. */
     public NoLeaderReason noLeader() {
         return NoLeaderReason.determine(currentStatus());
     }
@@ -300,7 +311,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         seedWatcher.close();
     }
 
-    /** Requests a round. Thread: any; never blocks. */
+    /** Requests a round. Thread-safe, and never blocks. */
     private void requestRound() {
         if (requestedRounds.getAndIncrement() == 0) {
             runtime.tasks().execute(this::run);
@@ -346,8 +357,8 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     /**
-     * Saves the known addresses and changes members. If the file cannot be written, the node
-     * remains a member and tries again.
+     * Saves the addresses of the members. On the leader, it also adds or removes members. If the
+     * state file cannot be written, the node remains a member and retries in the next round.
      */
     private void updateMembership(ClusterObservation observation) {
         addresses.lookUp(observation);
@@ -360,16 +371,20 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
             }
         } catch (IOException e) {
             if (!isFileOutdated) {
-                LOG.warn("addresses of members not saved, will try again: {}", e.getMessage());
+                LOG.warn(
+                        "cannot save the addresses of the members, will retry: {}", e.getMessage());
             }
             isFileOutdated = true;
         }
     }
 
     /**
-     * The log of a node that was away at its removal still names it as a member, so other nodes are
-     * believed too. A node that a DNS name has dropped only waits to be added again: if it stopped
-     * being ready, a name that lists ready nodes would never list it.
+     * Returns whether this node was removed from its cluster. The answers of other nodes count too,
+     * because a node that was down during its removal is still a member according to its own log.
+     *
+     * <p>If the seed list is a DNS name, the node never counts as removed, and waits to be added
+     * again. A removed node is not ready, so a DNS name that lists only ready nodes would never
+     * list it again.
      */
     private boolean isRemoved(ClusterObservation observation) {
         if (observation.votesWithLeader() || observation.seedList().dnsName().isPresent()) {
@@ -392,11 +407,11 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
             Finding finding = FindingKind.NODE_REMOVED.at(own, cluster, addresses.entryAt(own));
             founder.setFormation(new ClusterFormation.Refuse(finding));
             removedReason = Optional.of(new Fault.Unavailable(finding.cause(), finding.remedy()));
-            LOG.info("no longer serving cluster={}", cluster);
+            LOG.info("this node was removed and no longer serves clients: cluster={}", cluster);
         } else {
             founder.setFormation(new ClusterFormation.Join(cluster));
             removedReason = Optional.empty();
-            LOG.info("serving again cluster={}", cluster);
+            LOG.info("this node is a member again and serves clients: cluster={}", cluster);
         }
     }
 
@@ -444,9 +459,10 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     /**
-     * Returns what a list would do if all members had it. Blocks while host names are resolved.
+     * Previews how the members would change if all of them had the given seed list. Blocks while
+     * host names are resolved.
      *
-     * @param text absent: the list of this node
+     * @param text the seed list, or empty to use this node's own list
      */
     ListPreview preview(Optional<String> text) {
         if (!voters().contains(self.id()) || removedReason.isPresent()) {
@@ -457,7 +473,10 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
                 .preview(text.map(list -> ListCheck.readerOf(list, reader)).orElse(reader));
     }
 
-    /** Returns why changes that the lists ask for are not made now. */
+    /**
+     * Returns findings that explain why the member changes required by the seed lists cannot be
+     * made yet.
+     */
     List<Finding> obstacles(ClusterObservation observation) {
         return observation.votesWithLeader()
                 ? MembershipChange.obstacles(observation, membership())
@@ -468,7 +487,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         return connections;
     }
 
-    /** Returns everything that status queries need. */
+    /** Returns everything that this node currently knows about the cluster, for status queries. */
     public MembershipStatus currentStatus() {
         return new MembershipStatus(
                 observe(),
@@ -480,10 +499,10 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     /**
-     * Knowledge of this node about the cluster at one moment.
+     * What this node knows about the cluster at one moment.
      *
      * @param raftStatuses the last reported Raft status of each node
-     * @param nowMillis on the same clock as the times in {@code observation}
+     * @param nowMillis the current time, on the same clock as the times in {@code observation}
      */
     public record MembershipStatus(
             ClusterObservation observation,

@@ -19,35 +19,40 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * File with what a node must remember of its cluster over a restart. It is small, and replaced as a
- * whole at each change.
+ * The file in which a node remembers its cluster across restarts. The file is small, and each
+ * change replaces it completely.
  */
 public final class ClusterStateFile {
     private static final ChecksummedFile.Kind KIND =
-            new ChecksummedFile.Kind("record of the cluster", 0x5048_434C_5553_5431L, 1);
+            new ChecksummedFile.Kind("cluster state file", 0x5048_434C_5553_5431L, 1);
 
     private final Path file;
     private volatile Content content;
 
-    /** Progress of this node towards membership. The names are part of the file format. */
+    /**
+     * How far this node has come in becoming a member. Do not rename the constants, because their
+     * names are stored in the file.
+     */
     public enum Stage {
-        /** Belongs to no cluster. */
+        /** The node does not belong to a cluster. */
         NONE,
-        /** Founds a new cluster, of which it is the only member so far. */
+        /** The node is founding a new cluster, and is its only member so far. */
         FOUNDING,
-        /** Waits to be added to an existing cluster. */
+        /** The node is waiting to be added to an existing cluster. */
         JOINING,
-        /** Has been a member; its log holds everything else. */
+        /** The node has become a member. Its Raft log has all further information. */
         MEMBER,
-        /** Was removed from its cluster, and serves nothing until it is a member again. */
+        /**
+         * The node was removed from its cluster. It serves no requests until it is a member again.
+         */
         REMOVED
     }
 
     /**
-     * Content of the file.
+     * The content of the file.
      *
-     * @param cluster the id of the cluster; empty only in the stage {@link Stage#NONE}
-     * @param known the last known address of each member, as listed in the seed list
+     * @param cluster the id of the cluster, which is empty only in the stage {@link Stage#NONE}
+     * @param known the last known address of each member, as written in the seed list
      */
     public record Content(
             Stage stage, Optional<String> cluster, NavigableMap<NodeId, NodeAddress> known) {
@@ -76,9 +81,9 @@ public final class ClusterStateFile {
     }
 
     /**
-     * Reads the file; without one, the content is blank.
+     * Reads the file. If the file does not exist, the content is blank.
      *
-     * @throws IOException in one line, what is wrong with the file
+     * @throws IOException if the file cannot be read, with a one-line reason
      */
     public static ClusterStateFile open(Path file) throws IOException {
         return new ClusterStateFile(file, Files.exists(file) ? read(file) : Content.BLANK);
@@ -88,20 +93,23 @@ public final class ClusterStateFile {
         return content;
     }
 
-    /** Refuses the folder of a member whose log is gone, as the member could vote a second time. */
+    /**
+     * Throws if this node was a member but its Raft log is missing. Such a node has forgotten its
+     * votes, and could vote twice in one term.
+     */
     public void requireLog(boolean hasData) throws IOException {
         if ((content.stage == Stage.MEMBER || content.stage == Stage.REMOVED) && !hasData) {
             String reason =
                     "this node was a member of the cluster "
                             + content.cluster.orElseThrow()
-                            + ", but its log is gone from the data folder";
+                            + ", but its Raft log is missing from the data folder";
             throw new FindingException(
                     FindingKind.FOLDER_DAMAGED.at(
                             file.toAbsolutePath().resolveSibling(".").normalize(), reason));
         }
     }
 
-    /** Replaces the content, which is durable on return. Blocks. */
+    /** Replaces the content, and blocks until it is safely on disk. */
     public void write(Content next) throws IOException {
         if (next.equals(content)) {
             return;

@@ -8,47 +8,53 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Raft group of the cluster, as cluster membership uses it. Before {@link #bootstrap} or {@link
- * #join} this node does not take part, and refuses durable writes.
+ * The operations on the Raft group that cluster membership needs. Until {@link #bootstrap} or
+ * {@link #join} is called, this node does not take part in the group, and refuses durable writes.
+ * Call exactly one of these two methods, and only once.
  *
- * <p>Thread: any. Only {@link #bootstrap} and {@link #join} block; exactly one of them is called,
- * once.
+ * <p>Thread-safe. Only {@link #bootstrap} and {@link #join} block.
  */
 public interface ConsensusGroup {
     /**
      * Starts as the only member of a new group, or continues with an existing log.
      *
-     * @throws IOException in one line, why the log cannot be opened
+     * @throws IOException if the log cannot be opened, with a one-line reason
      */
     void bootstrap() throws IOException;
 
     /**
      * Starts without data and waits to be added, or continues with an existing log.
      *
-     * @throws IOException in one line, why the log cannot be opened
+     * @throws IOException if the log cannot be opened, with a one-line reason
      */
     void join() throws IOException;
 
-    /** Returns the voting members, as far as this node knows. Empty before the start. */
+    /**
+     * Returns the voting members, as far as this node knows. The list is empty before the group is
+     * started.
+     */
     List<NodeId> members();
 
     /**
-     * Adds a node as a learner, and gives it a vote once it has caught up; no effect on a member.
-     * Only one change of members runs at a time. Fails if this node is not the leader, has no
-     * majority, or starts another change meanwhile; the call may then be repeated.
+     * Adds a node as a learner, and makes it a voter once it has caught up. Does nothing if the
+     * node is already a member.
+     *
+     * <p>Only one membership change can run at a time. The call fails if this node is not the
+     * leader, has no majority, or starts another change before this change ends. A failed call can
+     * be retried.
      */
     CompletionStage<Void> add(NodeId node);
 
     /**
-     * Adds a node as a learner. Once it has caught up, it gets the vote of the old node in the same
-     * step.
+     * Replaces the member {@code old} with {@code node}. The new node is first added as a learner.
+     * Once it has caught up, a single change makes it a voter and removes the old member.
      */
     CompletionStage<Void> replace(NodeId old, NodeId node);
 
-    /** Removes a member or learner. Limits and failures are those of {@link #add}. */
+    /** Removes a member or a learner. It can fail for the same reasons as {@link #add}. */
     CompletionStage<Void> remove(NodeId node);
 
-    /** Returns the Raft status of this node. Absent before the start. */
+    /** Returns the Raft status of this node, or empty before the group is started. */
     Optional<RaftStatus> status();
 
     /** Runs {@code listener} after each change of members or status. */

@@ -4,12 +4,11 @@ import dev.pharos.core.model.NodeId;
 import java.time.Duration;
 
 /**
- * Delays the founding by DNS name until all nodes have agreed for a while without a change.
- *
- * <p>Thread: one at a time.
+ * Delays the founding of a cluster whose seed list is a DNS name, until the set of nodes has been
+ * stable for a while. Not thread-safe.
  */
 final class FormationDelay {
-    /** Long enough for several lookups of the name. */
+    /** The default delay. It is long enough for several DNS lookups. */
     static final Duration STANDARD = Duration.ofSeconds(10);
 
     private final NodeId self;
@@ -22,7 +21,10 @@ final class FormationDelay {
         this.stableTime = stableTime;
     }
 
-    /** Returns the decision to carry out, given the latest one. */
+    /**
+     * Returns the step to take now. This is normally {@code decided}. It is {@code Found} if this
+     * node is the founder and has waited long enough for a stable set of nodes.
+     */
     ClusterFormation after(ClusterFormation decided, long nowMillis) {
         if (!decided.equals(before)) {
             before = decided;

@@ -11,7 +11,6 @@ import dev.pharos.server.cluster.seed.SeedList;
 import dev.pharos.server.cluster.seed.SeedListReader;
 import dev.pharos.server.cluster.seed.SeedListWatcher;
 import dev.pharos.server.spi.NodeAddress;
-import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.ListPreview;
 import dev.pharos.server.spi.cluster.ListPreview.Change;
 import dev.pharos.server.spi.cluster.ListPreview.Node;
@@ -30,23 +29,27 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Works out what a list of nodes would do, from what this node knows. It connects to no address of
- * the list. Blocks while host names are resolved.
+ * Previews how a seed list would change the members of the cluster. It uses only what this node
+ * already knows, and does not connect to any address in the list. Blocks while host names are
+ * resolved.
  */
 record ListCheck(
         ClusterObservation observation,
         Membership membership,
         ClusterMembership.Timing timing,
         SeedListWatcher.Resolver resolver) {
-    /** Limit of entries, each of which may cost a DNS query. */
+    /** The maximum number of entries. There is a limit because each entry may cost a DNS query. */
     private static final int ENTRIES_MAX = 100;
 
-    /** Returns a reader that reads this text as {@code own} reads the list of this node. */
+    /**
+     * Returns a reader for the seed list in {@code text}. It has the same settings as {@code own},
+     * which reads this node's list.
+     */
     static SeedListReader readerOf(String text, SeedListReader own) {
         int entries;
         try {
             entries = SeedNodes.parse(text, "list", 1).seeds().size();
-        } catch (FaultException _) { // the reader reports the mistake
+        } catch (FaultException _) { // The returned reader will report the syntax error.
             entries = 0;
         }
         if (entries > ENTRIES_MAX) {
@@ -68,11 +71,11 @@ record ListCheck(
         } catch (IOException e) {
             return new ListPreview(
                     membership.voters().stream().map(this::staying).sorted(byAddress()).toList(),
-                    List.of(e.getMessage() + "; nodes keep their previous list"));
+                    List.of(e.getMessage() + "; the nodes would keep their previous list"));
         }
         List<String> mistakes = new ArrayList<>();
         for (List<String> entries : list.repeated()) {
-            mistakes.add(String.join(" and ", entries) + " are the same node; name it once");
+            mistakes.add(String.join(" and ", entries) + " are the same node; list it only once");
         }
         Map<NodeId, NodeAddress> staying = new TreeMap<>();
         List<NodeAddress> joining = new ArrayList<>();
@@ -87,7 +90,7 @@ record ListCheck(
             changedPeerPort(seed).ifPresent(mistakes::add);
             NodeAddress twin = staying.putIfAbsent(member.get(), address);
             if (twin != null) {
-                mistakes.add(twin + " and " + address + " are the same node; name it once");
+                mistakes.add(twin + " and " + address + " are the same node; list it only once");
             }
         }
         List<NodeId> unlisted = new ArrayList<>(membership.voters());
@@ -119,7 +122,9 @@ record ListCheck(
         return Comparator.comparing(Node::address);
     }
 
-    /** Finds the member at an address, also if the list has another name for its host. */
+    /**
+     * Finds the member at an address, even if the list uses a different name for the member's host.
+     */
     private Optional<NodeId> findMember(NodeAddress address) {
         Optional<NodeId> there = status(address).flatMap(SeedStatus::id);
         if (there.isPresent()) {
@@ -151,7 +156,9 @@ record ListCheck(
         return addresses(member).findFirst().orElseGet(() -> new NodeAddress(member.value(), 0));
     }
 
-    /** Returns why a listed node cannot join. One that does not run yet is no mistake. */
+    /**
+     * Returns why a listed node cannot join. It is not a mistake if the node is not running yet.
+     */
     private Optional<String> mistake(SeedNode seed) {
         if (seed.isDnsName() && resolver.addresses(seed.address().host()).isEmpty()) {
             return Optional.of("the name " + seed.address().host() + " resolves to no address");
@@ -174,7 +181,10 @@ record ListCheck(
                                         + remedy);
     }
 
-    /** A running member keeps its peer port, so nodes would no longer reach it. */
+    /**
+     * Returns a message if the entry gives a running member a different peer port. The member would
+     * keep its old port, so other nodes could no longer reach it.
+     */
     private Optional<String> changedPeerPort(SeedNode seed) {
         int listed = seed.peerPort(timing.portOffset());
         return status(seed.address())
@@ -188,7 +198,8 @@ record ListCheck(
                                         + port
                                         + ", not "
                                         + listed
-                                        + "; correct its entry, or stop it first");
+                                        + "; correct its entry, or stop the node before you change"
+                                        + " the port");
     }
 
     private Node staying(NodeId member) {
@@ -204,8 +215,9 @@ record ListCheck(
                                 seed ->
                                         seed.reached()
                                                 ? "once it has caught up"
-                                                : "once it is reached; now: " + seed.problem())
-                        .orElse("once it runs, and one member lists it");
+                                                : "once it is reachable; current problem: "
+                                                        + seed.problem())
+                        .orElse("once it is running and at least one member lists it");
         String instead =
                 replaced.map(old -> "in place of the former member at " + address(old) + ", ")
                         .orElse("");
@@ -215,12 +227,13 @@ record ListCheck(
     private Node leaving(NodeId member, SeedList list, int joining, int leaving) {
         Duration delay = list.mayGrow() ? timing.dnsRemovalDelay() : timing.removalDelay();
         StringBuilder when =
-                new StringBuilder(delay.toSeconds() + " s after no running member lists it");
+                new StringBuilder(
+                        delay.toSeconds() + " s after the last running member stops listing it");
         if (joining > 0) {
             when.append(
                     leaving > joining
-                            ? "; one member stays for each node that has not joined yet"
-                            : ", and a new node has its vote");
+                            ? "; for each new node that has not joined yet, one old member stays"
+                            : ", but not before a new node has become a voting member");
         }
         List<String> listing =
                 membership.voters().stream()
@@ -229,7 +242,7 @@ record ListCheck(
                         .sorted()
                         .toList();
         if (!listing.isEmpty()) {
-            when.append("; now listed by ").append(String.join(", ", listing));
+            when.append("; currently listed by ").append(String.join(", ", listing));
         }
         return new Node(address(member), Change.LEAVES, when.toString());
     }
@@ -249,20 +262,18 @@ record ListCheck(
         int members = staying.size() + joining.size();
         long running = staying.stream().filter(observation::reaches).count() + joining.size();
         if (staying.isEmpty()) {
-            mistakes.add("the list names none of the members; is it that of another cluster?");
+            mistakes.add("the list names none of the members; it may belong to another cluster");
         }
         if (running <= members / 2) {
-            mistakes.add(
-                    "%d of the %d members would run, which is no majority; start the others first"
-                            .formatted(running, members));
+            String count = "only %d of the %d members would be running".formatted(running, members);
+            mistakes.add(count + ", which is not a majority; start the stopped members first");
         }
         if (members % 2 == 0) {
-            mistakes.add(
-                    "%d members survive no more failures than %d; list an odd number"
-                            .formatted(members, members - 1));
+            String even = "a cluster of %d members survives no more failures than a cluster of %d";
+            mistakes.add(even.formatted(members, members - 1) + "; list an odd number of nodes");
         }
-        if (observation.own().status().flatMap(ClusterView.RaftStatus::leader).isEmpty()) {
-            mistakes.add("members change only while there is a leader; see pharos status");
+        if (!observation.hasLeader()) {
+            mistakes.add("members cannot be added or removed without a leader; run pharos status");
         }
         return mistakes;
     }

@@ -21,9 +21,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Knows where the members are: from the seed lists, from the state file, and from other nodes.
+ * Tracks the addresses of the members. The addresses come from the seed lists, the state file and
+ * other nodes.
  *
- * <p>Thread: any; {@link #save} one at a time, and it blocks.
+ * <p>{@link #save} blocks, and must not be called concurrently. All other methods are thread-safe.
  */
 final class MemberAddresses {
     private final ClusterStateFile stateFile;
@@ -37,28 +38,33 @@ final class MemberAddresses {
         this.lookup = lookup;
     }
 
-    /** Starts to tell other nodes who the members are. */
+    /** Starts to answer other nodes that ask who the members are. */
     void start(Supplier<ClusterObservation> observe) {
         lookup.start(asker -> answerLookup(asker, observe.get()));
     }
 
-    /** Exchanges reports with these nodes from now on. */
+    /** Sets the nodes with which this node exchanges reports. */
     void connectTo(List<SeedNode> seeds) {
         targets = seeds;
         reports.setSeeds(seeds);
     }
 
-    /** Asks the reachable nodes about the members, unless this node knows all of them. */
+    /** Asks the reachable nodes who the members are, unless this node already knows all members. */
     void lookUp(ClusterObservation observation) {
         lookup.ask(isSettled(observation) ? List.of() : reachedIds(observation));
     }
 
-    /** Returns whether the nodes that have a leader agree that they do not know this node. */
+    /**
+     * Returns whether at least one other node has a leader, and none of these nodes knows this
+     * node.
+     */
     boolean isUnknownToMembers() {
         return lookup.isUnknownToMembers();
     }
 
-    /** Returns whether this node votes, has a leader, and knows where all members are. */
+    /**
+     * Returns whether this node is a voter, has a leader, and knows the addresses of all members.
+     */
     private boolean isSettled(ClusterObservation observation) {
         return observation.votesWithLeader()
                 && stateFile.content().known().keySet().containsAll(observation.own().voters());
@@ -82,7 +88,10 @@ final class MemberAddresses {
                 members);
     }
 
-    /** Writes the stage and the addresses of members, which a restart needs. */
+    /**
+     * Saves this node's stage and the addresses of the members in the state file, for use after a
+     * restart.
+     */
     void save(ClusterObservation observation, List<NodeId> voters, boolean leads, boolean isRemoved)
             throws IOException {
         ClusterStateFile.Content content = stateFile.content();
@@ -108,8 +117,8 @@ final class MemberAddresses {
     }
 
     /**
-     * Returns the entries of this node's list, of the lists of other members, and the last known
-     * addresses of members.
+     * Returns the nodes to connect to. They come from this node's seed list, the seed lists of
+     * other members, and the last known addresses of the members.
      */
     List<SeedNode> seeds(SeedNodes listed, List<NodeId> voters) {
         SeedNodes all = listed;
@@ -135,7 +144,10 @@ final class MemberAddresses {
         return all.seeds();
     }
 
-    /** Returns the entry of an address, with the peer port that a list last gave it. */
+    /**
+     * Returns the seed entry for an address. The entry includes the peer port if a seed list has
+     * specified that port.
+     */
     SeedNode entryAt(NodeAddress address) {
         return targets.stream()
                 .filter(seed -> seed.address().equals(address))

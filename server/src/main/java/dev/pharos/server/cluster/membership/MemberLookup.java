@@ -18,10 +18,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks other nodes who the members are, and where. A new node needs that to reach members that its
- * list lacks, and a removed one to learn of its removal: members send neither of them a report.
+ * Asks other nodes for the ids and addresses of the members. A new node needs the answer to reach
+ * members that are not in its seed list. A removed node needs it to learn that it was removed. Both
+ * nodes must ask, because members do not send reports to them.
  *
- * <p>Thread: any; never blocks.
+ * <p>Thread-safe, and never blocks.
  */
 final class MemberLookup {
     private static final int VERSION = 1;
@@ -33,10 +34,11 @@ final class MemberLookup {
     private final Map<NodeId, Answer> answers = new ConcurrentHashMap<>();
 
     /**
-     * Members as one node knows them.
+     * One node's answer about the members.
      *
-     * @param hasLeader whether that node leads or follows a leader, so that its answer is current
-     * @param knowsAsker whether the asking node is a member, or in the list of one
+     * @param hasLeader whether the answering node is the leader or follows a leader, which means
+     *     that its answer is up to date
+     * @param knowsAsker whether the asking node is a member, or is in the seed list of a member
      */
     record Answer(boolean hasLeader, boolean knowsAsker, Map<NodeId, SeedNode> members) {
         byte[] encode() {
@@ -53,12 +55,20 @@ final class MemberLookup {
             return out.toBytes();
         }
 
-        /** Fails: {@code RuntimeException} if the message is invalid or its version is unknown. */
+        /**
+         * Decodes an answer. Throws a {@code RuntimeException} if the message is invalid or its
+         * version is unknown.
+         */
         static Answer decode(byte[] message) {
             ByteReader in = new ByteReader(message);
             int version = in.int32();
             if (version != VERSION) {
-                throw in.broken("members of version " + version + " (expected: " + VERSION + ")");
+                throw in.broken(
+                        "a member list with format version "
+                                + version
+                                + " (expected: "
+                                + VERSION
+                                + ")");
             }
             boolean hasLeader = in.flag();
             boolean knowsAsker = in.flag();
@@ -73,20 +83,29 @@ final class MemberLookup {
         }
     }
 
-    /** {@code changed} runs when the answer of a node differs from its previous one. */
+    /**
+     * Creates the lookup. {@code changed} runs whenever a node's answer differs from its previous
+     * answer.
+     */
     MemberLookup(PeerLink link, Runnable changed) {
         this.link = link;
         this.changed = changed;
     }
 
-    /** Starts to answer; {@code answer} gets the id of the asking node. */
+    /**
+     * Starts to answer the lookups of other nodes. {@code answer} receives the id of the asking
+     * node.
+     */
     void start(Function<NodeId, Answer> answer) {
         link.handle(
                 PeerLink.Topic.MEMBER_LOOKUP,
                 (from, _) -> CompletableFuture.completedStage(answer.apply(from).encode()));
     }
 
-    /** Asks these nodes, and forgets the answers of all others. Earlier releases give none. */
+    /**
+     * Asks the given nodes, and forgets the answers of all other nodes. Nodes of older releases do
+     * not answer.
+     */
     void ask(List<NodeId> nodes) {
         answers.keySet().retainAll(nodes);
         for (NodeId node : nodes) {
@@ -107,14 +126,17 @@ final class MemberLookup {
         }
     }
 
-    /** Returns the entries of the members that other nodes have named. */
+    /** Returns the seed entries of all members that other nodes have named in their answers. */
     Map<NodeId, SeedNode> members() {
         Map<NodeId, SeedNode> all = new TreeMap<>();
         answers.values().forEach(answer -> all.putAll(answer.members()));
         return all;
     }
 
-    /** Returns whether the nodes that have a leader agree that this one is unknown to them. */
+    /**
+     * Returns whether at least one answering node has a leader, and none of these nodes knows this
+     * node.
+     */
     boolean isUnknownToMembers() {
         List<Answer> current = answers.values().stream().filter(Answer::hasLeader).toList();
         return !current.isEmpty() && current.stream().noneMatch(Answer::knowsAsker);

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Next change of the Raft group that the leader makes, to bring its members in line with the seed
+ * The next change that the leader makes to the Raft group, so that its members match the seed
  * lists.
  */
 sealed interface MembershipChange {
@@ -33,16 +33,17 @@ sealed interface MembershipChange {
     record Remove(NodeId node) implements MembershipChange {}
 
     /**
-     * Adds a node that replaces a member whose data is lost. It catches up before it gets the vote.
+     * Replaces a member that has lost its data with a new node. The new node catches up before it
+     * becomes a voter.
      */
     record Replace(NodeId old, NodeId node) implements MembershipChange {}
 
     /**
-     * Members of the Raft group, as the leader knows them.
+     * The members of the Raft group, as the leader knows them.
      *
      * @param cluster the id of the cluster
      * @param known the last known address of each member
-     * @param level the feature level that the log has used
+     * @param level the highest feature level that the log has used
      */
     record Membership(
             String cluster,
@@ -74,7 +75,10 @@ sealed interface MembershipChange {
                                         .map(Remove::new));
     }
 
-    /** Returns why changes that the lists ask for are not made now. */
+    /**
+     * Returns findings that explain why the member changes required by the seed lists cannot be
+     * made yet.
+     */
     static List<Finding> obstacles(ClusterObservation observation, Membership membership) {
         return Stream.concat(
                         newcomers(observation, membership)
@@ -88,7 +92,9 @@ sealed interface MembershipChange {
                 .toList();
     }
 
-    /** Returns why a node is not added, if it could not read the log. */
+    /**
+     * Returns a finding if the node cannot be added because its release is too old to read the log.
+     */
     static Optional<Finding> levelObstacle(SeedStatus seed, Membership membership) {
         return seed.report()
                 .filter(report -> report.level() < membership.level)
@@ -96,8 +102,9 @@ sealed interface MembershipChange {
     }
 
     /**
-     * A member stays while a listed node that is to take its place has no vote, and while the
-     * others that run would be no majority.
+     * Returns a finding if a member cannot be removed yet. The removal waits until the listed node
+     * that replaces the member is a voter. It also waits until a majority of the remaining members
+     * is reachable.
      */
     private static Optional<Finding> removalObstacle(
             ClusterObservation observation, Membership membership, NodeId voter) {
@@ -112,7 +119,7 @@ sealed interface MembershipChange {
                 : Optional.of(FindingKind.MAJORITY_AWAITED.at(address));
     }
 
-    /** Returns the entries in the lists of members that are not of a member. */
+    /** Returns the nodes that are in the seed list of some member, but are not members yet. */
     private static Stream<SeedStatus> newcomers(
             ClusterObservation observation, Membership membership) {
         List<SeedNodes> seeds = reachableLists(observation, membership);
@@ -171,8 +178,8 @@ sealed interface MembershipChange {
     }
 
     /**
-     * Returns the members whose place a new node at this address can take. A member that was known
-     * there, and is not reachable anywhere now, has lost its data.
+     * Returns the members that a new node at this address can replace. If a member used to be at
+     * this address and is now unreachable everywhere, it is assumed to have lost its data.
      */
     static Stream<NodeId> replaced(
             ClusterObservation observation,
@@ -188,11 +195,12 @@ sealed interface MembershipChange {
     }
 
     /**
-     * Returns whether a member is gone from the DNS name that lists all nodes. A replacement then
-     * has an address of its own, and takes the place of the member that is gone. If the name
-     * resolves to more addresses than there are members, the new node is an additional one, and the
-     * missing member may return. Only this node's list counts, because others may learn late that
-     * the address is gone.
+     * Returns whether a member has disappeared from the DNS name that lists all nodes, so that a
+     * new node at a different address can replace it.
+     *
+     * <p>Returns false if the name resolves to more addresses than there are members. The new node
+     * is then an additional node, and the missing member may return. Only this node's list is used,
+     * because other nodes may see the DNS change later.
      */
     private static boolean isGoneFromName(
             ClusterObservation observation, Membership membership, SeedList list, NodeId voter) {
@@ -202,7 +210,7 @@ sealed interface MembershipChange {
                 && isUnlisted(observation, membership, List.of(list.seeds()), voter);
     }
 
-    /** Returns the members that no list names, those first that are out of reach. */
+    /** Returns the members that are not in any seed list. Unreachable members come first. */
     private static List<NodeId> unlisted(ClusterObservation observation, Membership membership) {
         List<SeedNodes> seeds = reachableLists(observation, membership);
         if (seeds.size() <= membership.voters.size() / 2) {
@@ -221,8 +229,9 @@ sealed interface MembershipChange {
     }
 
     /**
-     * Returns whether a member stays although a list lacks it. A DNS name resolves to the nodes
-     * that run at the moment, so the member may be away only for a short time.
+     * Returns whether a member is kept although it is missing from a DNS-based seed list. A DNS
+     * name resolves only to the nodes that are running at the moment, so the member may be down
+     * only briefly.
      */
     static boolean mayReturn(SeedList list, Membership membership, boolean isReached) {
         return list.dnsName()
@@ -240,7 +249,7 @@ sealed interface MembershipChange {
                 && addresses.stream().noneMatch(place -> isListed(seeds, place));
     }
 
-    /** Returns the addresses at which a member is, or was last known. */
+    /** Returns the current addresses of a member, followed by its last known address. */
     static Stream<NodeAddress> addresses(
             ClusterObservation observation, Membership membership, NodeId voter) {
         return Stream.concat(

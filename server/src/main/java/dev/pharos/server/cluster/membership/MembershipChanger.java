@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionStage;
 /**
  * Adds, removes and replaces members on the leader, one change at a time.
  *
- * <p>Thread: the rounds of {@link ClusterMembership}.
+ * <p>Only the rounds of {@link ClusterMembership} may call this class.
  */
 final class MembershipChanger {
     private final NodeRuntime runtime;
@@ -23,19 +23,19 @@ final class MembershipChanger {
 
     private long changeNotBeforeMillis;
 
-    /** Member that no list contains, and since when. */
+    /** A member that is missing from all seed lists, and the time when this was first noticed. */
     private record Removal(Optional<NodeId> node, long sinceMillis) {
         static final Removal NONE = new Removal(Optional.empty(), 0);
     }
 
-    /** {@code changed} runs when a change has ended, with or without success. */
+    /** Creates the changer. {@code changed} runs whenever a change has succeeded or failed. */
     MembershipChanger(NodeRuntime runtime, ClusterMembership.Timing timing, Runnable changed) {
         this.runtime = runtime;
         this.timing = timing;
         this.changed = changed;
     }
 
-    /** Begins the next change that the seed lists ask for, if one is due. */
+    /** Starts the next change that the seed lists require, if a change is due. */
     void change(
             ConsensusGroup group,
             ClusterObservation observation,
@@ -63,8 +63,8 @@ final class MembershipChanger {
     }
 
     /**
-     * Returns whether the change may be made now. People edit the lists node by node, so a member
-     * must be missing from all of them for a while before it is removed.
+     * Returns whether the change may be made now. Operators edit the seed lists one node at a time,
+     * so a member is removed only after it has been missing from all lists for a while.
      */
     private boolean isDue(MembershipChange change, SeedList seedList) {
         if (!(change instanceof MembershipChange.Remove)) {

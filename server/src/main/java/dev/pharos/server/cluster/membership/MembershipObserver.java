@@ -5,9 +5,14 @@ import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.NodeDetails;
 import java.util.Optional;
 
-/** Follows the rounds of a {@link ClusterMembership}, and adds to its reports. Thread: any. */
+/**
+ * Observes the rounds of a {@link ClusterMembership}, and adds details to this node's reports.
+ * Implementations must be thread-safe.
+ */
 public interface MembershipObserver {
-    /** Takes what a round has observed, before the round sends this node's report. May block. */
+    /**
+     * Receives the observation of a round, before the round sends this node's report. May block.
+     */
     void observe(ClusterObservation observation);
 
     /** Returns the details for this node's report. */
@@ -15,7 +20,9 @@ public interface MembershipObserver {
         return Optional.empty();
     }
 
-    /** Returns the refusal of a node whose store is not the cluster's store. */
+    /**
+     * Returns the error for clients if this node's configuration store is not the cluster's store.
+     */
     default Optional<Fault> storeMismatch() {
         return Optional.empty();
     }

@@ -22,10 +22,15 @@ import java.util.Optional;
 
 /** Cluster status, derived from this node's view of the membership. */
 record MembershipView(ClusterMembership membership) implements ClusterView {
-    /** Time out of reach after which clients connected to a node count as gone. */
+    /**
+     * How long a node must be unreachable before it counts as down and its clients count as gone.
+     */
     private static final Duration DOWN_AFTER = Duration.ofSeconds(10);
 
-    /** Offset from the HTTP port to the gRPC port of a node that has not reported it. */
+    /**
+     * The assumed offset from the HTTP port to the gRPC port, if a node has not reported its gRPC
+     * port.
+     */
     private static final int GRPC_PORT_OFFSET = 1000;
 
     @Override
@@ -71,8 +76,8 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
     }
 
     /**
-     * Shows at most one leader: one whose term is older than that of another node's leader has been
-     * replaced.
+     * Makes sure that the list shows at most one leader. If another node knows a leader in a newer
+     * term, the old leader has been replaced, and its role is shown as unknown.
      */
     static List<Node> ofOneLeader(List<Node> nodes) {
         long newest =
@@ -130,7 +135,9 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
                                                 .map(RaftStatus::withUnknownRole)));
     }
 
-    /** Returns the node that was known at this address before this node started. */
+    /**
+     * Returns the id of the node that was last known at this address, according to the state file.
+     */
     private static Optional<NodeId> previousId(MembershipStatus current, NodeAddress address) {
         return current.content().known().entrySet().stream()
                 .filter(entry -> entry.getValue().equals(address))

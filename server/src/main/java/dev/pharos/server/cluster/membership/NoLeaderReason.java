@@ -18,27 +18,33 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reason why there is no leader for durable writes: which nodes are missing, where, since when, and
- * why.
+ * Explains why there is no leader to accept durable writes. The explanation names the missing
+ * nodes, and says for how long and why they have been unreachable.
  *
- * @param holdMillis how long to hold a write because a leader is expected soon; 0 if none is. Unit:
- *     milliseconds
+ * @param holdMillis how many milliseconds a write should wait for a leader, or 0 if no leader is
+ *     expected soon
  */
 public record NoLeaderReason(Fault fault, long holdMillis) {
-    /** Time within which an election ends, unless the voters cannot reach each other. */
+    /** The time within which an election ends, if the voters can reach each other. */
     public static final long ELECTION_MILLIS = 700;
 
-    /** With all members present, as after a handover, even a slow election ends with a leader. */
+    /**
+     * How long a write waits for a leader when all members are reachable, for example after a
+     * leader transfer. In that case even a slow election will succeed.
+     */
     static final long HANDOVER_MILLIS = 2_000;
 
-    /** A node that is added must first copy all data; clients wait for 3 s. */
+    /**
+     * How long a write waits while this node is being added to the cluster and copies all data. The
+     * time is shorter than the 3 s timeout of clients.
+     */
     static final long ADDING_MILLIS = 2_500;
 
-    /** Reason on a standalone node. */
+    /** The reason that a standalone node gives. */
     public static final NoLeaderReason STANDALONE =
             new NoLeaderReason(
                     new Fault.NoLeader(
-                            "this standalone node is not the leader of its own log now",
+                            "this standalone node cannot write to its log at the moment",
                             "try again in a moment"),
                     0);
 
@@ -47,15 +53,16 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
             new Phrase("as node {node} sees it, {cause}", "从节点 {node} 看，{cause}");
     private static final Phrase COUNT =
             new Phrase(
-                    "{here} of {all} reached, {needed} needed",
+                    "{here} of {all} members reached, {needed} needed",
                     "{all} 个节点中 {here} 个可达，至少需要 {needed} 个");
     private static final Phrase DETAILED = new Phrase("{text}: {details}", "{text}：{details}");
     private static final Phrase ELECTION = new Phrase("an election is in progress", "正在选举");
 
-    /** The reason as a finding. */
+    /** The reason in the form of a finding, and how long a write should wait for a leader. */
     record Explanation(Finding finding, long holdMillis) {
         /**
-         * Returns the cause with the node that sees it, as callers may reach it through a proxy.
+         * Returns the cause, prefixed with the address of the node that sees it. A caller behind a
+         * proxy would otherwise not know which node has answered.
          */
         Phrase causeAt(NodeAddress node) {
             return SEEN_BY.with(node, finding.causeText());
@@ -78,11 +85,13 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
             case ClusterFormation.AwaitStability awaitStability when isNone ->
                     new Explanation(awaitStability.finding(), 0);
             case ClusterFormation.Found _ when isNone ->
-                    soon(ADDING_MILLIS, new Phrase("this node founds the cluster", "本节点正在建立集群"));
+                    soon(
+                            ADDING_MILLIS,
+                            new Phrase("this node is founding the cluster", "本节点正在建立集群"));
             case ClusterFormation.Join join when isNone ->
                     soon(
                             ADDING_MILLIS,
-                            new Phrase("this node joins the cluster {id}", "本节点正在加入集群 {id}")
+                            new Phrase("this node is joining the cluster {id}", "本节点正在加入集群 {id}")
                                     .with(join.cluster()));
             case ClusterFormation.Waiting _,
                     ClusterFormation.AwaitStability _,
@@ -102,7 +111,10 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
         return new Explanation(FindingKind.LEADER_EXPECTED.at(PLACE, step), holdMillis);
     }
 
-    /** A member that starts does not know the voters until it has opened its log. */
+    /**
+     * Explains the missing leader on a node that is not among the known voters. This includes a
+     * member that is still starting, because it learns the voters only when it has opened its log.
+     */
     private static Explanation ofNonVoter(MembershipStatus membership) {
         boolean isStarting =
                 membership.content().stage() == Stage.MEMBER
@@ -199,8 +211,9 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
     }
 
     /**
-     * Returns how long to hold writes on a node that is not a member yet. Without a reachable
-     * leader no node can add it; if no member lists it, it may never be added.
+     * Returns how long a write should wait on a node that is not a member yet. The result is 0 if
+     * no leader is reachable, because only a leader can add the node. The wait is short if no
+     * member lists the node, because it may never be added.
      */
     private static long untilAdded(MembershipStatus membership) {
         List<NodeReport> members =
@@ -234,7 +247,7 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
                 .toList();
     }
 
-    /** Adds what is known of these nodes, if there are any. */
+    /** Appends a description of each of the nodes to the text. */
     private static Phrase detailed(Phrase text, MembershipStatus membership, List<NodeId> nodes) {
         return nodes.isEmpty() ? text : DETAILED.with(text, describe(membership, nodes));
     }

@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The feature levels and the memory limits that the other members have reported.
  *
- * @param voters returns the voting members
+ * @param voters the source of the current voting members
  */
 record PeerCapabilities(
         NodeId self, NodeReports reports, ClusterStateFile stateFile, Supplier<List<NodeId>> voters)
         implements MemberLevels {
     /**
-     * An unreachable member counts with its last report, because it must load the whole state when
-     * it returns.
+     * Returns the lowest memory limits of the other nodes. For an unreachable member, its last
+     * report is used, because the member must load the whole state when it returns.
      */
     StateMemoryLimits smallestLimits(StateMemoryLimits assumed) {
         List<NodeId> members = voters.get();
@@ -38,7 +38,10 @@ record PeerCapabilities(
         return smallest;
     }
 
-    /** A node that has not learnt the members from the log yet takes them from the reports. */
+    /**
+     * Returns the other members with their feature levels. If this node has not read the members
+     * from the log yet, it takes them from the reports of other nodes.
+     */
     @Override
     public List<Member> others() {
         Map<NodeId, NodeReport> last = reports.lastReports();

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /** Cluster status of a standalone node, which is its own leader. */
 public final class StandaloneCluster implements ClusterView, FormationControl {
-    /** Offset that a cluster node would use for its peer port. */
+    /** The offset from the HTTP port to the peer port that this node would use in a cluster. */
     private static final int PEER_PORT_OFFSET = -1000;
 
     private static final NodeId NAMELESS = new NodeId("none");
@@ -25,8 +25,9 @@ public final class StandaloneCluster implements ClusterView, FormationControl {
     /**
      * Creates the view.
      *
-     * @param address where the node serves HTTP
-     * @param status its Raft status in a group of one; absent before the group exists
+     * @param address the address at which the node serves HTTP
+     * @param status the source of the node's Raft status, which is empty until its one-member group
+     *     exists
      */
     public StandaloneCluster(
             NodeAddress address, int grpcPort, Supplier<Optional<RaftStatus>> status) {

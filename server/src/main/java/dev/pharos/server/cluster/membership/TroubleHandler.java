@@ -20,21 +20,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the trouble of this node from harming the cluster and its clients. It reports the trouble
- * to all nodes, hands the lead over if the disk is unfit, and makes the node not ready while
- * another one can serve its clients. Trouble that all nodes share, such as a database that is down,
- * leaves them ready. A drain, and the removal from the cluster, count as trouble too.
+ * Keeps a problem on this node from harming the cluster and its clients.
  *
- * <p>Thread: checks run as tasks, one at a time; all methods from any.
+ * <p>It reports the problem ("trouble") to all nodes, and transfers the leadership if the disk is
+ * unhealthy. It also marks this node as not ready while another node can serve the clients. If all
+ * nodes have the same problem, such as a database outage, they all stay ready. A drain and a
+ * removal from the cluster also count as trouble.
+ *
+ * <p>Thread-safe. The checks run as tasks, one at a time.
  */
 public final class TroubleHandler implements Readiness, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
     private static final Duration INTERVAL = Duration.ofMillis(250);
 
-    /** Checks in which other nodes notice and report a trouble that they share. */
+    /**
+     * How many checks this node waits before it treats a problem as its own. Other nodes need this
+     * time to notice and report the same problem.
+     */
     private static final int SHARED_CHECKS = 12;
 
-    /** Pause between two attempts to hand over, each of which holds writes for a moment. */
+    /**
+     * The pause between two attempts to transfer the leadership. Each attempt briefly delays
+     * writes.
+     */
     private static final long HANDOVER_PAUSE_MILLIS = 2_000;
 
     private final NodeRuntime runtime;
@@ -50,9 +58,10 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     private final RepeatingTimer timer = new RepeatingTimer();
 
     /**
-     * Parts of the node that can be in trouble.
+     * The components of the node that can have problems.
      *
-     * @param refusal why the log or the database refuses writes on this node
+     * @param refusal the source of the reason why the log or the database refuses writes on this
+     *     node
      */
     public record Sources(
             Supplier<Optional<Fault>> refusal, MemberHealth member, RaftControl raft) {}
@@ -90,7 +99,7 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
         return membership.removedReason();
     }
 
-    /** Starts a drain; see {@link Maintenance#drain}. */
+    /** Starts to drain this node, as described at {@link Maintenance#drain}. */
     void drain() {
         if (drain.isPresent()) {
             return;
@@ -110,8 +119,9 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
                                                             : node.problem()))
                             .collect(Collectors.joining());
             throw FaultException.unavailable(
-                    "not drained, as no other node can serve the clients" + others,
-                    "bring another node back, or end its trouble, first");
+                    "this node was not drained, because no other node can serve the clients"
+                            + others,
+                    "first start another node or fix its problem, then try again");
         }
         LOG.info("draining");
         Findings.Finding finding = FindingKind.NODE_DRAINING.at(cluster.ownNode().address());
@@ -129,17 +139,20 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
                 sources.refusal.get().or(sources.member::lag).or(sources.member::isolation);
         Optional<Fault> drained = drain;
         membership.reportTrouble(trouble(outage, disk, drained));
-        // The leader finishes change requests and sends webhooks, which needs the right store.
+        // A node with the wrong store must not lead, because the leader uses the store to finish
+        // change requests and to send webhooks.
         disk.or(membership::storeMismatch)
                 .or(() -> drained)
                 .ifPresent(fault -> handOver(fault, disk.isPresent()));
         boolean isReplaceable = (outage.isPresent() || drained.isPresent()) && isReplaceable();
-        // Counted from when another node can serve, as a shared outage ends sooner for some nodes.
+        // Count only while another node can serve, because some nodes recover from a shared outage
+        // sooner than others.
         troubledChecks =
                 outage.isPresent() && isReplaceable && isOutageKnownToBeOwn()
                         ? troubledChecks + 1
                         : 0;
-        // A drain outlasts an election, during which no node seems able to serve.
+        // During an election no node seems able to serve. A drained node stays not ready through
+        // such a short gap.
         irreplaceableChecks = drained.isPresent() && !isReplaceable ? irreplaceableChecks + 1 : 0;
         setUnreadyReason(
                 outage.filter(_ -> troubledChecks >= SHARED_CHECKS)
@@ -166,7 +179,9 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     }
 
     /**
-     * A node that waits to be added stays ready: a name that lists ready nodes only would hide it.
+     * Returns whether another node can serve this node's clients. Returns false while this node
+     * waits to be added, unless it is drained. It must stay ready then, or a DNS name that lists
+     * only ready nodes would hide it.
      */
     private boolean isReplaceable() {
         ClusterView.Cluster cluster = view.now();
@@ -175,7 +190,10 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
         return (role != RaftRole.NONE || drain.isPresent()) && cluster.findAnswering().isPresent();
     }
 
-    /** A node of an earlier release reports no trouble, even if it has the same outage. */
+    /**
+     * Returns whether the outage is known to affect only this node. This is unknown if the other
+     * node runs an older release, because such a node never reports trouble.
+     */
     private boolean isOutageKnownToBeOwn() {
         return view.now()
                 .findAnswering()
@@ -186,9 +204,11 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
 
     private void setUnreadyReason(Optional<Fault> now) {
         if (now.isPresent() && unreadyReason.isEmpty()) {
-            LOG.warn("not ready, clients are sent to other nodes: {}", now.get().message());
+            LOG.warn(
+                    "this node is not ready, so clients are sent to other nodes: {}",
+                    now.get().message());
         } else if (now.isEmpty() && unreadyReason.isPresent()) {
-            LOG.info("ready again");
+            LOG.info("this node is ready again");
         }
         unreadyReason = now;
     }
@@ -204,11 +224,14 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
             return;
         }
         nextHandoverMillis = runtime.steadyMillis() + HANDOVER_PAUSE_MILLIS;
-        LOG.warn("handing the lead to node={}: {}", successor.get().address(), trouble.message());
+        LOG.warn(
+                "transferring the leadership to node={}: {}",
+                successor.get().address(),
+                trouble.message());
         var _ = sources.raft.transferLeadership(successor.get().id().orElseThrow());
     }
 
-    /** Finds a follower that is drained or lacks its database, but could write the log. */
+    /** Finds a follower that can write the log, even if it is drained or has lost its database. */
     private Optional<ClusterView.Node> findWorkingLog(ClusterView.Cluster cluster) {
         return cluster.nodes().stream()
                 .filter(

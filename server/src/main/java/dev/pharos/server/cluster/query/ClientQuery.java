@@ -34,7 +34,7 @@ import java.util.function.BiFunction;
 /**
  * A query about the clients of a node.
  *
- * @param run answers the query from the clients of this node
+ * @param run the function that answers the query for the clients of this node
  */
 record ClientQuery<Q, A>(
         PeerQuery<Q, A> wire, BiFunction<ClientDirectory, Q, CompletionStage<A>> run) {
@@ -62,7 +62,7 @@ record ClientQuery<Q, A>(
                     new Format<Map<ConfigKey, String>>(ClientQuery::write, ClientQuery::listened),
                     ClientDirectory::listenedFrom);
 
-    /** Has no subject: the text is empty. */
+    /** Asks for the load of a node. The question is an empty text. */
     static final ClientQuery<String, List<NodeLoad>> LOADS =
             new ClientQuery<>(
                     4,
@@ -70,7 +70,10 @@ record ClientQuery<Q, A>(
                     new Format<NodeLoad>(ClientQuery::write, ClientQuery::load).list(),
                     (clients, _) -> clients.loads());
 
-    /** Has no subject either. Nodes of version 0.1 do not know it. */
+    /**
+     * Asks for the resource usage of a node. The question is an empty text. Release 0.1 does not
+     * support this query.
+     */
     static final ClientQuery<String, List<NodeResources>> RESOURCES =
             new ClientQuery<>(
                     5,
@@ -78,7 +81,7 @@ record ClientQuery<Q, A>(
                     new Format<NodeResources>(ClientQuery::write, ClientQuery::resources).list(),
                     (clients, _) -> clients.resources());
 
-    /** Asked by earlier builds of the console, which listed the addresses of clients. */
+    /** Asks for the IP addresses of clients. Only older builds of the console use this query. */
     static final ClientQuery<String, List<String>> ADDRESSES =
             new ClientQuery<>(
                     7,
@@ -93,7 +96,10 @@ record ClientQuery<Q, A>(
                                                             .distinct()
                                                             .toList()));
 
-    /** Nodes of version 0.3 do not know it, and are asked {@link #PROGRAMS_OF_0_3} instead. */
+    /**
+     * Asks for the client programs of a node. Release 0.3 does not support this query, so {@link
+     * #PROGRAMS_OF_0_3} is the fallback.
+     */
     static final ClientQuery<String, List<Program>> PROGRAMS =
             new ClientQuery<>(
                     14,
@@ -108,7 +114,7 @@ record ClientQuery<Q, A>(
                             .list(),
                     ClientDirectory::programs);
 
-    /** Like {@link #RESOURCES}, nodes of version 0.1 do not know it, nor the next one. */
+    /** Release 0.1 does not support this query. */
     static final ClientQuery<String, List<Program>> PROGRAMS_OF_0_3 =
             new ClientQuery<>(
                     10,
@@ -129,7 +135,7 @@ record ClientQuery<Q, A>(
                     new Format<ClientInterests>(ClientQuery::write, ClientQuery::interests).list(),
                     ClientDirectory::interests);
 
-    /** Like {@link #RESOURCES}, nodes of version 0.1 do not know it, nor the next one. */
+    /** Release 0.1 does not support this query. */
     static final ClientQuery<ConfigKey, List<ListeningClient>> LISTENING =
             new ClientQuery<>(
                     11,
@@ -150,7 +156,7 @@ record ClientQuery<Q, A>(
                     new Format<PushReport>(ClientQuery::write, ClientQuery::pushes).list(),
                     (clients, _) -> clients.pushes());
 
-    /** Moves clients. Like {@link #RESOURCES}, nodes of version 0.1 do not know it. */
+    /** Asks a node to move clients to other nodes. Release 0.1 does not support this query. */
     static final ClientQuery<List<Relocation>, Integer> RELOCATE =
             new ClientQuery<>(
                     9,
@@ -158,7 +164,9 @@ record ClientQuery<Q, A>(
                     new Format<Integer>(ByteWriter::int32, ByteReader::int32),
                     ClientDirectory::relocate);
 
-    /** Nodes of version 0.2 do not know it. */
+    /**
+     * Asks for all listeners of several configurations. Release 0.2 does not support this query.
+     */
     static final ClientQuery<List<ConfigKey>, List<Listener>> ALL_LISTENERS =
             new ClientQuery<>(
                     13,
@@ -230,7 +238,8 @@ record ClientQuery<Q, A>(
                 .orElseThrow(
                         () ->
                                 new IllegalStateException(
-                                        "too many polls were answered to know all listeners"));
+                                        "the list of listeners is incomplete, because this node has"
+                                                + " answered too many polls to track them all"));
     }
 
     private static Listener listener(ByteReader in) {

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Clients of the whole cluster: each query is sent to all nodes, and each node answers it from its
- * own clients.
+ * Answers queries about the clients of the whole cluster. Each query is sent to all nodes, and each
+ * node answers for its own clients.
  */
 public final class ClusterClients implements ClientDirectory {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
@@ -60,7 +60,7 @@ public final class ClusterClients implements ClientDirectory {
         return here;
     }
 
-    /** Sorted, so that pages are the same whichever node is asked. */
+    /** Returns the subscribers in sorted order, so that every node returns the same pages. */
     @Override
     public CompletionStage<List<SubscribedClient>> subscribers(ServiceName service) {
         return askAll(ClientQuery.SUBSCRIBERS, service)
@@ -130,7 +130,10 @@ public final class ClusterClients implements ClientDirectory {
         return all.thenApply(ClusterClients::distinct);
     }
 
-    /** Asks again in the older form if the node refuses the query, as one of version 0.3 does. */
+    /**
+     * Asks a node for its client programs. If the node rejects the query, as release 0.3 does, this
+     * method retries with the older query.
+     */
     private CompletionStage<List<Program>> programsAt(NodeId node, String search) {
         var older = ClientQuery.PROGRAMS_OF_0_3;
         return request(node, ClientQuery.PROGRAMS, search)
@@ -173,12 +176,12 @@ public final class ClusterClients implements ClientDirectory {
         return all.stream().distinct().toList();
     }
 
-    /** Returns the lists of all nodes as one. */
+    /** Asks all nodes, and joins their answers into one list. */
     private <Q, T> CompletionStage<List<T>> askAll(ClientQuery<Q, List<T>> query, Q question) {
         return ask(query, question).thenApply(each -> each.stream().flatMap(List::stream).toList());
     }
 
-    /** Returns the answers of all nodes, this one's first. */
+    /** Returns the answers of all nodes. The answer of this node comes first. */
     private <Q, A> CompletionStage<List<A>> ask(ClientQuery<Q, A> query, Q question) {
 
         CompletionStage<List<A>> all = query.run().apply(here, question).thenApply(List::of);
@@ -196,7 +199,10 @@ public final class ClusterClients implements ClientDirectory {
         return Stream.concat(some.stream(), more.stream()).toList();
     }
 
-    /** Returns no answer if the node does not respond in time. */
+    /**
+     * Asks one node. The result is a list with its answer, or an empty list if the request fails or
+     * times out.
+     */
     private <Q, A> CompletionStage<List<A>> ask(NodeId node, ClientQuery<Q, A> query, Q question) {
         return request(node, query, question)
                 .thenApply(List::of)
@@ -205,7 +211,7 @@ public final class ClusterClients implements ClientDirectory {
 
     private static <A> List<A> leaveOut(NodeId node, Throwable failure) {
         LOG.warn(
-                "node={} left out of a query to all nodes: {}",
+                "node={} did not answer a query to all nodes, so the result is incomplete: {}",
                 node,
                 StageFailures.cause(failure).toString());
         return List.of();

@@ -14,7 +14,7 @@ import dev.pharos.server.spi.naming.Prober;
 import java.util.Arrays;
 import java.util.List;
 
-/** Binary format of events and contacts of instances, as nodes send them to one another. */
+/** Binary format in which nodes exchange the events and the last contacts of instances. */
 final class InstanceRecordFields {
     private static final int REQUESTED = 1;
     private static final int NO_HEARTBEAT = 2;

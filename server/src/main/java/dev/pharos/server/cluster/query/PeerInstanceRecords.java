@@ -22,16 +22,20 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * The instance records of another node, which is asked for each call. Times are converted to the
- * clock of this node if the two clocks provably differ.
+ * The instance records of another node. Each call sends a query to that node. If the clocks of the
+ * two nodes clearly differ, the times in the answer are converted to this node's clock.
  *
- * <p>Fails: also if the other node runs a release without records.
+ * <p>Calls fail if the other node does not answer, or runs an older release without instance
+ * records.
  */
 public record PeerInstanceRecords(NodeRuntime runtime, PeerLink link, NodeId peer)
         implements InstanceRecords {
     private static final Duration EVENTS_TIMEOUT = Duration.ofSeconds(2);
 
-    /** Shorter, because a list of instances waits for it. */
+    /**
+     * The timeout for queries that an instance list waits for. It is short so that the list is not
+     * delayed for long.
+     */
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(1);
 
     private static final Format<ServiceName> SERVICE =
@@ -50,7 +54,10 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerLink link, NodeId pee
         }
     }
 
-    /** Starts to answer other nodes from {@code here}, and returns the records of each of them. */
+    /**
+     * Starts to answer the queries of other nodes from {@code here}. Returns a function that gives
+     * access to the records of any other node.
+     */
     public static Function<NodeId, InstanceRecords> open(
             NodeRuntime runtime, PeerLink link, InstanceRecords here) {
         PeerQuery.serve(
@@ -101,10 +108,11 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerLink link, NodeId pee
     }
 
     /**
-     * Returns a query that is about to be sent. Its answer begins with the time of the answering
-     * node.
+     * Creates a query, which must be sent immediately because it records the current time. The
+     * answer begins with the time of the answering node.
      *
-     * @param read reads an item, and gets the milliseconds to add to its times
+     * @param read the function that reads one item. Its second argument is the number of
+     *     milliseconds to add to the item's times.
      */
     private static <Q, T> PeerQuery<Q, List<T>> query(
             int number,

@@ -15,9 +15,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * A typed question to another node. Its message begins with the number of the query.
+ * A typed query to another node. Its message begins with the number of the query.
  *
- * @param number identifies the query within its topic, and must never be reused for another query
+ * @param number the number that identifies the query within its topic. Never reuse it for another
+ *     query.
  */
 record PeerQuery<Q, A>(Topic topic, int number, Format<Q> question, Format<A> answer) {
     /** The binary format of a value. */
@@ -37,7 +38,10 @@ record PeerQuery<Q, A>(Topic topic, int number, Format<Q> question, Format<A> an
         }
     }
 
-    /** Asks a node. Fails: as {@link PeerLink#request}, and if the node does not know the query. */
+    /**
+     * Sends the query to a node. Fails in the same cases as {@link PeerLink#request}, and if the
+     * node does not support the query.
+     */
     CompletionStage<A> ask(PeerLink link, NodeId node, Q value, Duration timeout) {
         return link.request(node, topic, message(value), timeout)
                 .thenApply(bytes -> answer.read.apply(new ByteReader(bytes)));
@@ -50,7 +54,10 @@ record PeerQuery<Q, A>(Topic topic, int number, Format<Q> question, Format<A> an
         return out.toBytes();
     }
 
-    /** Answers these queries from now on. All of them must have the same topic. */
+    /**
+     * Registers the handlers that answer queries from other nodes. All handlers must have the same
+     * topic.
+     */
     static void serve(PeerLink link, List<? extends Handler<?, ?>> handlers) {
         link.handle(handlers.getFirst().query().topic, (_, message) -> dispatch(message, handlers));
     }
@@ -66,19 +73,22 @@ record PeerQuery<Q, A>(Topic topic, int number, Format<Q> question, Format<A> an
                 }
             }
             throw in.broken("the unknown query " + number);
-        } catch (CodecException | FaultException e) { // if thrown, it would end the connection
+        } catch (CodecException | FaultException e) { // Throwing would close the connection.
             return CompletableFuture.failedStage(e);
         }
     }
 
-    /** Fails for an answer that is too long, because sending it would end the connection. */
+    /**
+     * Encodes an answer. Throws if the answer is too long, because sending it would close the
+     * connection.
+     */
     private byte[] encodeAnswer(A value) {
         ByteWriter out = new ByteWriter();
         answer.write.accept(out, value);
         byte[] bytes = out.toBytes();
         if (bytes.length > PeerLink.MESSAGE_MAX) {
             throw new IllegalStateException(
-                    "an answer of %d bytes (expected: at most %d)"
+                    "the answer is too long: %d bytes (expected: at most %d)"
                             .formatted(bytes.length, PeerLink.MESSAGE_MAX));
         }
         return bytes;

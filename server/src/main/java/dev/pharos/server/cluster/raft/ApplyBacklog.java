@@ -7,15 +7,15 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commands that were handed to the state machine and are not applied yet. Their number is bounded,
- * so the log can wait for them.
+ * Tracks the commands that were passed to the state machine but are not applied yet. The log waits
+ * when there are too many such commands.
  */
 final class ApplyBacklog {
     private final Deque<CompletableFuture<?>> applying = new ArrayDeque<>();
 
     /**
-     * Blocks until {@code more} commands can be handed over without exceeding {@link
-     * CommitHandler#APPLYING_MAX}. Thread: the log's apply thread only.
+     * Blocks until {@code more} additional commands fit within {@link CommitHandler#APPLYING_MAX}.
+     * Only the log's apply thread may call this.
      */
     void awaitRoom(int more) {
         CompletableFuture<?> oldest = oldestAboveLimit(more);
@@ -30,15 +30,15 @@ final class ApplyBacklog {
     }
 
     /**
-     * Returns a future that completes when all commands handed over until now are applied, and
-     * fails if one of them failed.
+     * Returns a future that completes when all commands added so far are applied. It fails if any
+     * of these commands fails.
      */
     synchronized CompletableFuture<Void> allApplied() {
         removeApplied();
         return CompletableFuture.allOf(applying.toArray(CompletableFuture<?>[]::new));
     }
 
-    /** Completes the reply when all commands handed over until now are applied. */
+    /** Completes {@code reply} when all commands added so far are applied. */
     void completeWhenApplied(CompletableFuture<Void> reply) {
         var _ =
                 allApplied()

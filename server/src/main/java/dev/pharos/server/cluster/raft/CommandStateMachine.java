@@ -36,17 +36,18 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * State machine of the Raft library: decodes committed entries and hands their commands over in
- * order. Every node applies a command only when it comes out of the log, the node that proposed it
- * too.
+ * The state machine that the Raft library calls. It decodes committed entries, and passes their
+ * commands to the {@link CommitHandler} in order. Every node, including the proposing node, applies
+ * a command only after the log has committed it.
  *
- * <p>Thread: the library's apply thread. Exceptions are passed to the log, which stops the node.
- * The library would only halt the state machine, and the node would go on serving old data.
+ * <p>Runs on the library's apply thread. Exceptions are passed to the log, which stops the node.
+ * Otherwise the library would stop only the state machine, and the node would keep serving stale
+ * data.
  */
 final class CommandStateMachine extends StateMachineAdapter {
     /**
-     * Largest group of commands of one entry that is handed over at once. A quarter of the limit,
-     * so that the next group can follow while this one is applied.
+     * The maximum number of commands that are passed to the handler at once. It is a quarter of the
+     * backlog limit, so that the next group can be queued while the previous group is applied.
      */
     private static final int GROUP_MAX = CommitHandler.APPLYING_MAX / 4;
 
@@ -60,13 +61,16 @@ final class CommandStateMachine extends StateMachineAdapter {
     private final RaftLog log;
     private final StringPool strings = new StringPool();
 
-    /** Index of the last entry that was replayed before the library delivered it; 0 if none was. */
+    /**
+     * The index of the last entry that was replayed before the library delivered it, or 0 if no
+     * entry was replayed.
+     */
     private volatile long replayedIndex;
 
     /** Index of the last entry that the library has delivered. */
     private long delivered;
 
-    /** Records of how far the log has been applied. */
+    /** The components that track how far the log has been applied. */
     record Progress(
             ApplyBacklog backlog, SnapshotScheduler snapshots, AppliedIndexFile appliedIndex) {}
 
@@ -91,13 +95,13 @@ final class CommandStateMachine extends StateMachineAdapter {
         try {
             while (entries.hasNext()) {
                 delivered = entries.getIndex();
-                if (delivered > snapshots.lastIndex()) { // entries up to there were replayed
+                if (delivered > snapshots.lastIndex()) { // Earlier entries were already replayed.
                     apply(delivered, entries.getData(), entries.done());
                 }
                 entries.next();
             }
             log.appliedAll();
-        } catch (Throwable failure) { // outermost frame of ours on the library's thread
+        } catch (Throwable failure) { // Our outermost frame on the library's thread.
             String problem = "the entry " + entries.getIndex() + " of the log cannot be applied";
             log.broken(problem, failure);
             entries.setErrorAndRollback(1, new Status(RaftError.ESTATEMACHINE, problem));
@@ -105,10 +109,12 @@ final class CommandStateMachine extends StateMachineAdapter {
     }
 
     /**
-     * Applies the entries again whose effects this member had served before it stopped. After a
-     * restart the library knows only that entries behind the snapshot were written, and waits for a
-     * leader to say which of them are committed. Order: after the snapshot is loaded, before any
-     * message of another member is handled.
+     * Replays the entries that this member had already applied and served before it stopped. The
+     * library does not do this by itself. After a restart it does not know which entries after the
+     * snapshot are committed, and waits for a leader to tell it.
+     *
+     * <p>Call this after the snapshot is loaded, and before any message from another member is
+     * handled.
      */
     void replay(LogStorage storage) {
         try {
@@ -129,12 +135,15 @@ final class CommandStateMachine extends StateMachineAdapter {
             if (snapshots.lastIndex() >= before.getAsLong()) {
                 appliedIndex.setRestored();
             }
-        } catch (Throwable failure) { // any failure ends this member, as in onApply
+        } catch (Throwable failure) { // Any failure stops this member, as in onApply.
             log.broken("the log cannot be replayed", failure);
         }
     }
 
-    /** {@code done} is present if this node was the leader that took the entry. */
+    /**
+     * Applies one log entry. {@code done} is set only if this node appended the entry as the
+     * leader.
+     */
     private void apply(long index, ByteBuffer bytes, @Nullable Closure done) {
         CommandBatch batch = CommandBatchCodec.batch(bytes, strings, subjects);
         Optional<ProposalBatch> own = proposals.arrived(batch.proposal());
@@ -175,7 +184,8 @@ final class CommandStateMachine extends StateMachineAdapter {
 
     @Override
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
-        if (delivered < replayedIndex) { // the library would record an index older than the state
+        // The library would label the snapshot with an index that is older than the state.
+        if (delivered < replayedIndex) {
             done.run(new Status(RaftError.ECANCELED, "the log is being replayed"));
             return;
         }
@@ -193,7 +203,7 @@ final class CommandStateMachine extends StateMachineAdapter {
         } catch (IOException e) {
             log.unreadable(String.valueOf(e.getMessage()));
             return false;
-        } catch (Throwable failure) { // any failure ends this member, as in onApply
+        } catch (Throwable failure) { // Any failure stops this member, as in onApply.
             log.broken("the snapshot " + reader.getPath() + " cannot be read", failure);
             return false;
         }

@@ -19,14 +19,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Refuses durable writes while the disk is full, and accepts them again when there is space; the
- * node keeps running. Writes are refused already when little space is left, so that those in flight
- * still fit.
+ * Refuses durable writes while the disk is full, and accepts them again when there is space. The
+ * node keeps running. The refusal begins shortly before the disk is completely full, so that writes
+ * in flight still fit.
  */
 public final class DiskSpaceGuard {
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceGuard.class);
 
-    /** Space kept free for writes in flight, for votes, and for the end of a snapshot. */
+    /**
+     * The space that is kept free for writes in flight, for votes, and for finishing a snapshot.
+     */
     public static final long SPARE_BYTES = 8 << 20;
 
     private static final Duration RETRY = Duration.ofMillis(500);
@@ -38,13 +40,13 @@ public final class DiskSpaceGuard {
     private final Runnable onRefusal;
     private final AtomicLong nextCheck = new AtomicLong(Long.MIN_VALUE);
     private final AtomicBoolean low = new AtomicBoolean();
-    private long fullSinceMillis; // written only under the lock of the availability
+    private long fullSinceMillis; // Written only under the lock of availability.
 
     /**
-     * Folder whose free space is watched.
+     * A folder whose free space is watched.
      *
-     * @param free returns the free space in bytes
-     * @param stops counts how often the folder was full
+     * @param free the source of the free space, in bytes
+     * @param stops the counter of how often the folder was full
      */
     record WatchedFolder(Path folder, LongSupplier free, LongAdder stops) {
         /** Returns the watched folder. A folder that does not exist yet counts as having space. */
@@ -64,9 +66,9 @@ public final class DiskSpaceGuard {
     }
 
     /**
-     * Creates a guard that accepts writes.
+     * Creates a guard, which accepts writes at first.
      *
-     * @param onRefusal runs when writes are refused for lack of space
+     * @param onRefusal the callback that runs when writes are refused because the disk is full
      */
     DiskSpaceGuard(
             NodeRuntime runtime,
@@ -80,8 +82,8 @@ public final class DiskSpaceGuard {
     }
 
     /**
-     * Checks the free space before a write begins. Never blocks; cheap, as it looks at the disk
-     * every {@value #CHECK_MILLIS} ms at most.
+     * Checks the free space before a write begins. The call is cheap and never blocks, because it
+     * queries the disk at most every {@value #CHECK_MILLIS} ms.
      */
     void checkSpace() {
         long now = runtime.steadyMillis();
@@ -91,15 +93,18 @@ public final class DiskSpaceGuard {
         }
         if (!watchedFolder.hasRoom() && low.compareAndSet(false, true)) {
             String left =
-                    watchedFolder.free.getAsLong() + " bytes are left, " + SPARE_BYTES + " kept";
+                    watchedFolder.free.getAsLong()
+                            + " bytes are left, "
+                            + SPARE_BYTES
+                            + " must stay free";
             diskFull(new LogException.Full(watchedFolder.folder, new IOException(left)));
             retry(watchedFolder::hasRoom, () -> low.set(false));
         }
     }
 
     /**
-     * Returns a listener for a writer that retries by itself; {@code onFull} receives the reason of
-     * the wait.
+     * Returns a listener for a writer that retries by itself. {@code onFull} receives the reason
+     * why the writer is waiting.
      */
     DiskSpaceListener listener(Consumer<String> onFull) {
         return new DiskSpaceListener() {
@@ -117,8 +122,8 @@ public final class DiskSpaceGuard {
     }
 
     /**
-     * Returns a listener for a writer that does not retry by itself: {@code retry} repeats the
-     * write and returns whether it succeeded.
+     * Returns a listener for a writer that does not retry by itself. The guard calls {@code retry},
+     * which repeats the write and returns whether it succeeded.
      */
     DiskSpaceListener retryingListener(BooleanSupplier retry) {
         return new DiskSpaceListener() {
@@ -129,7 +134,7 @@ public final class DiskSpaceGuard {
             }
 
             @Override
-            public void spaceAvailable() {} // called after the retry that succeeds
+            public void spaceAvailable() {} // The guard resumes after a successful retry.
         };
     }
 
@@ -149,13 +154,13 @@ public final class DiskSpaceGuard {
 
     private void diskFull(LogException.Full full) {
         String cause = String.valueOf(full.getMessage());
-        Fault fault = new Fault.Unavailable(cause, "make room; no restart is needed");
+        Fault fault = new Fault.Unavailable(cause, "free some disk space; no restart is needed");
         availability.diskFull(
                 fault,
                 () -> {
                     watchedFolder.stops().increment();
                     fullSinceMillis = runtime.steadyMillis();
-                    LOG.warn("no durable write is taken: {}", fault.message());
+                    LOG.warn("durable writes are refused: {}", fault.message());
                 });
         onRefusal.run();
     }
@@ -163,8 +168,10 @@ public final class DiskSpaceGuard {
     private void spaceAvailable() {
         availability.spaceAvailable(
                 () ->
-                        LOG.warn( // a warning: earlier lines may not have fitted on the disk
-                                "durable writes are taken again: {} was full for {} ms",
+                        // This is a warning because the full disk may have lost the earlier log
+                        // lines.
+                        LOG.warn(
+                                "durable writes are accepted again: {} was full for {} ms",
                                 watchedFolder.folder(),
                                 runtime.steadyMillis() - fullSinceMillis));
     }

@@ -16,11 +16,14 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Writes the folder of a member that is alone in a new group, with an initial state such as a
+ * Creates the Raft folder for a new one-member group that starts with existing state, such as a
  * restored backup.
  */
 public final class InitialState {
-    /** Index and term of the snapshot with the initial state; the log begins behind it. */
+    /**
+     * The index and the term of the snapshot that holds the initial state. The log begins after
+     * this index.
+     */
     private static final int FIRST = 1;
 
     private InitialState() {}
@@ -28,17 +31,18 @@ public final class InitialState {
     /** Writes the initial state. */
     public interface StateWriter {
         /**
-         * Writes the files of a snapshot into this folder.
+         * Writes the files of a snapshot into the given folder.
          *
-         * @return their names
+         * @return the names of the files
          */
         List<String> fill(Path folder) throws IOException;
     }
 
     /**
-     * Writes the member's folder, which must not exist yet. Durable on return.
+     * Creates the member's folder, which must not exist yet. All files are safely on disk when this
+     * method returns.
      *
-     * @param self id of the member
+     * @param self the id of the member
      */
     public static void write(Path folder, String self, StateWriter state) throws IOException {
         RaftMember.prepareLibrary();

@@ -1,14 +1,14 @@
 package dev.pharos.server.cluster.raft;
 
 /**
- * Tells from samples whether this member keeps up with the log. It takes the commit index as a
- * target, and counts the samples until that is applied; so a member that is always a moment behind
- * a busy leader does not lag.
+ * Detects from regular samples whether this member keeps up with the log. It takes the current
+ * commit index as a target, and counts the samples until that index is applied. So a member that is
+ * always slightly behind a busy leader does not count as lagging.
  *
- * <p>Thread: one samples, any reads.
+ * <p>Only one thread may add samples. Any thread may read the result.
  */
 final class LagDetector {
-    /** Samples in which a member that keeps up reaches its target. */
+    /** A member counts as lagging if it has not reached its target after this many samples. */
     static final int SAMPLES_MAX = 6;
 
     private long target;
@@ -19,7 +19,8 @@ final class LagDetector {
     void sample(long appliedIndex, long commitIndex) {
         applied = appliedIndex;
         if (appliedIndex >= target) {
-            // After a long wait the next target shows how much was committed meanwhile.
+            // If the target took long to reach, the member still lags unless it has also applied
+            // the entries that were committed since then.
             isLagging = samples >= SAMPLES_MAX && appliedIndex < commitIndex;
             target = commitIndex;
             samples = 0;
@@ -32,7 +33,7 @@ final class LagDetector {
         return isLagging;
     }
 
-    /** Returns the index of the last applied entry in the last sample. */
+    /** Returns the applied index from the latest sample. */
     long applied() {
         return applied;
     }

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps a leader from appending entries while the majority needs a member that is catching up. Such
- * an entry would be committed only after the catch-up, and its caller could not be told anything
- * until then. Thread: any.
+ * Stops a leader from appending entries while the majority depends on a member that is still
+ * catching up. Such an entry would be committed only after the catch-up, so its caller would get no
+ * result until then. Thread-safe.
  */
 final class MajorityCheck {
     private static final long NEVER = Long.MIN_VALUE;
@@ -43,8 +43,8 @@ final class MajorityCheck {
     }
 
     /**
-     * Returns the answer to an entry that must not be appended now: at first to send it again, then
-     * a refusal.
+     * Returns empty if an entry may be appended now. Otherwise the result first asks the sender to
+     * retry, and becomes a refusal if the situation lasts.
      */
     Optional<ProposalResult> check(RaftMember member) {
         if (!member.isElected() || (leaderTracker.leads() && hasCurrentMajority())) {
@@ -74,7 +74,10 @@ final class MajorityCheck {
         return current > members.size() / 2;
     }
 
-    /** Returns which members in reach this elected node waits for; empty if there are none. */
+    /**
+     * Returns a message that names the reachable members which are behind the leader. The result is
+     * empty if no member is behind, or if this node is not the elected leader.
+     */
     Optional<String> cause(RaftMember member) {
         if (!member.isElected()) {
             return Optional.empty();

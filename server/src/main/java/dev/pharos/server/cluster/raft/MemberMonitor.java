@@ -17,16 +17,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Samples the disk and the progress of this member. Thread: samples run as tasks, and may block.
+ * Regularly samples this member's disk health and its progress in applying the log. The samples run
+ * as tasks, and may block.
  */
 final class MemberMonitor implements MemberHealth {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
     private static final Duration INTERVAL = Duration.ofMillis(250);
 
-    /** Samples without a leader that an ordinary election may take. */
+    /** The number of samples that a normal election may take. */
     private static final int ELECTION_SAMPLES = 4;
 
-    /** Time between samples after which the process or the library has stood still. */
+    /**
+     * A gap of this length between two samples means that the process or the Raft library was
+     * paused.
+     */
     private static final long GAP_MILLIS = 4_000;
 
     private static final String OTHER_NODE = "try again in a moment, or use another node";
@@ -42,7 +46,7 @@ final class MemberMonitor implements MemberHealth {
     private volatile long sampledMillis = Long.MAX_VALUE;
     private volatile boolean isUnconfirmed;
 
-    /** Components that are sampled. */
+    /** The components that are sampled. */
     record Sources(
             WriteAvailability availability,
             DiskSpaceGuard diskGuard,
@@ -57,7 +61,7 @@ final class MemberMonitor implements MemberHealth {
         this.log = log;
     }
 
-    /** Takes samples until the log has ended. */
+    /** Starts to take samples, and continues until the log is stopped. */
     void start(RaftMember member) {
         sources.leaderTracker.onChange(this::confirm);
         runtime.tasks().execute(() -> sample(member));
@@ -73,7 +77,9 @@ final class MemberMonitor implements MemberHealth {
         if (lagged != progress.isLagging()) {
             LOG.info(
                     "{} applied={}",
-                    lagged ? "caught up with the log" : "lagging behind the log",
+                    lagged
+                            ? "this node has caught up with the log"
+                            : "this node is lagging behind the log",
                     progress.applied());
         }
         boolean hasLeader = sources.leaderTracker.leaderIn(member.term()).isPresent();
@@ -93,7 +99,8 @@ final class MemberMonitor implements MemberHealth {
     }
 
     /**
-     * Messages of a leader prove nothing after a suspension, as they may be old; a barrier does.
+     * Confirms with a read barrier that this member is up to date. A message from the leader is not
+     * enough, because the message may be old if the process was paused.
      */
     private void confirm() {
         if (isUnconfirmed
@@ -121,10 +128,10 @@ final class MemberMonitor implements MemberHealth {
         return new Fault.Unavailable(
                 "node "
                         + name
-                        + ": its disk is very slow, a write of the log took "
+                        + ": its disk is very slow; a write to the log took "
                         + write.toMillis()
                         + " ms or more",
-                "find out what else uses the disk, or move the data folder to a faster one");
+                "find out what else uses the disk, or move the data folder to a faster disk");
     }
 
     @Override
@@ -133,20 +140,25 @@ final class MemberMonitor implements MemberHealth {
         if (refusal != null && sources.transport.leaderCommitted() > progress.applied()) {
             return Optional.of(refusal);
         }
-        // Without a leader the lag cannot end, and ephemeral instances must be served all the same.
+        // Report lag only while there is a leader. Without a leader the member cannot catch up, and
+        // it must still serve ephemeral instances.
         return hangingDisk()
                 .or(() -> catchUp().filter(_ -> hearsLeader() || sources.leaderTracker.leads()));
     }
 
     /**
-     * Returns the lag while a leader sends entries, or the disk keeps this member from hearing one;
-     * otherwise the missing leader is the better reason to refuse a write.
+     * Returns a fault if this member lags behind an active leader, or if a hanging disk keeps it
+     * from following a leader. In all other cases the missing leader is the better reason to refuse
+     * a write.
      */
     Optional<Fault> lagBehindLeader() {
         return hangingDisk().or(() -> catchUp().filter(_ -> hearsLeader()));
     }
 
-    /** While the write of a term hangs, this member follows no leader. */
+    /**
+     * Returns the disk fault if this member has lost the leader while a disk write hangs. A member
+     * cannot follow a new leader until it has saved the new term.
+     */
     private Optional<Fault> hangingDisk() {
         return isUnconfirmed && disk.isHanging() ? diskTrouble() : Optional.empty();
     }
@@ -171,7 +183,8 @@ final class MemberMonitor implements MemberHealth {
                         new Fault.Unavailable(
                                 "node "
                                         + name
-                                        + " has not heard a leader lately, and may lack changes",
+                                        + " has lost contact with the leader, so its data may be"
+                                        + " out of date",
                                 OTHER_NODE))
                 : Optional.empty();
     }

@@ -31,10 +31,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Copy of what one member of a cluster has, as the folder of a node that runs alone. In the copy
- * the log ends with the last entry that the member knew to be committed, followed by one that makes
- * it the only member; so a node that opens the copy leads at once. The member's own folder is only
- * read: its log, votes and membership stay as they are.
+ * Copies the data of a stopped cluster member into a folder that a standalone node can open.
+ *
+ * <p>The copied log ends with the last entry that the member knew to be committed. One more entry
+ * is appended, which makes it the only member. So a node that opens the copy becomes the leader
+ * immediately. The member's own folder is not changed.
  */
 public final class OfflineLogCopy {
     private static final SegmentLogSettings SEGMENTS = new SegmentLogSettings(16 << 20);
@@ -50,19 +51,19 @@ public final class OfflineLogCopy {
     /**
      * Writes the copy into a folder that does not exist yet.
      *
-     * @param member folder of a member that does not run
-     * @param self id of the member
-     * @param whole whether all of its log is taken, also entries that it did not know to be
-     *     committed
-     * @return number of entries with writes that are left out at the end of its log
-     * @throws IOException with one line that says why there is no copy
+     * @param member the Raft folder of a stopped member
+     * @param self the id of the member
+     * @param whole whether to copy the whole log, including entries that the member did not know to
+     *     be committed
+     * @return the number of entries with writes that were omitted from the end of the log
+     * @throws IOException if the copy cannot be made, with a one-line reason
      */
     public static long write(Path member, Path copy, String self, boolean whole)
             throws IOException {
         RaftMember.prepareLibrary();
         RaftMemberSettings settings = settings(member, self);
         if (!settings.hasData()) {
-            throw new IOException(member + " has no data of its cluster yet");
+            throw new IOException(member + " has no cluster data yet");
         }
         copy(settings, copy);
         return new OfflineLogCopy(settings(copy, self)).truncate(whole);
@@ -73,8 +74,8 @@ public final class OfflineLogCopy {
     }
 
     /**
-     * Copies all files but the history, which is built anew. Snapshots are linked, as they never
-     * change.
+     * Copies all files except the history, which is rebuilt at each start. Snapshot files are
+     * hard-linked, because they never change.
      */
     private static void copy(RaftMemberSettings settings, Path to) throws IOException {
         List<Path> all;
@@ -111,14 +112,13 @@ public final class OfflineLogCopy {
             }
             if (end == 0) {
                 throw new IOException(
-                        ("this node knows of no entry that its cluster has committed; at the end of"
-                                        + " its log are %d more entries (--unconfirmed takes"
-                                        + " them)")
-                                .formatted(left));
+                        "this node has no log entry that is known to be committed. Its log has "
+                                + left
+                                + " unconfirmed entries; use --unconfirmed to include them");
             }
             log.truncateAfter(end);
             if (log.lastIndex() < end) {
-                log.reset(end + 1); // the snapshot came from another member, and the log was behind
+                log.reset(end + 1); // The log was behind a snapshot from another member.
             }
             log.append(List.of(alone(end + 1, term)));
             return left;
@@ -126,7 +126,8 @@ public final class OfflineLogCopy {
     }
 
     /**
-     * Returns the last entry whose effect the member has served, as it serves only committed ones.
+     * Returns the index of the last entry whose effect the member has served. This entry is known
+     * to be committed, because a member serves only committed entries.
      */
     private long lastServedIndex() throws IOException {
         AppliedIndexFile appliedIndex = new AppliedIndexFile(disk);
@@ -137,7 +138,7 @@ public final class OfflineLogCopy {
         }
     }
 
-    /** Returns the index of the last entry in the newest snapshot; 0 if there is none. */
+    /** Returns the index of the last entry in the newest snapshot, or 0 if there is no snapshot. */
     private long snapshot(SegmentLog log) throws IOException {
         DurableSnapshotStorage snapshots =
                 new DurableSnapshotStorage(

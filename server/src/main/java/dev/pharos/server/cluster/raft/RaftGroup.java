@@ -23,14 +23,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Members and status of the Raft group, as the library keeps them. A node that is added first
- * receives the log and gets a vote when it has caught up. The library does both in one change,
- * which fails if the leader changes.
+ * Reads and changes the members and the status of the Raft group through the Raft library. A new
+ * node first receives the log, and becomes a voter when it has caught up. The library does both
+ * steps as one change, which fails if the leader changes.
  */
 final class RaftGroup implements ConsensusGroup {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
 
-    /** Longest pause between the empty entries of a change. */
+    /** The longest pause between the empty entries that {@link #appendUntilDone} appends. */
     private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
 
     private final NodeRuntime runtime;
@@ -83,14 +83,14 @@ final class RaftGroup implements ConsensusGroup {
         if (members().contains(node)) {
             return CompletableFuture.completedStage(null);
         }
-        LOG.info("adding node={}: it catches up first", node);
+        LOG.info("adding node={}; it will become a voter when it has caught up", node);
         return change(node, RaftMember::add, "added")
                 .whenComplete((_, _) -> leaderTracker.changed());
     }
 
     @Override
     public CompletionStage<Void> replace(NodeId old, NodeId node) {
-        LOG.info("replacing node={} by={}: the new node catches up first", old, node);
+        LOG.info("replacing node={} by={} as soon as the new node has caught up", old, node);
         return change(node, (member, id, done) -> member.replace(old.value(), id, done), "added")
                 .whenComplete((_, _) -> leaderTracker.changed());
     }
@@ -111,7 +111,8 @@ final class RaftGroup implements ConsensusGroup {
     private CompletionStage<Void> change(NodeId node, Change change, String outcome) {
         Optional<RaftMember> member = log.member();
         if (member.isEmpty() || !leaderTracker.leads()) {
-            return CompletableFuture.failedStage(refused(node, outcome, "this node does not lead"));
+            return CompletableFuture.failedStage(
+                    refused(node, outcome, "this node is not the leader"));
         }
         CompletableFuture<Void> reply = new CompletableFuture<>();
         Closure done =
@@ -128,9 +129,9 @@ final class RaftGroup implements ConsensusGroup {
     }
 
     /**
-     * Appends empty entries, with growing pauses, until a change is done. The library notices that
-     * a node has caught up only when it answers an entry. It can miss the last answer, and in an
-     * idle group it would then wait forever.
+     * Appends empty entries, with growing pauses, until a membership change is done. The library
+     * notices that a new node has caught up only when the node acknowledges an entry. The library
+     * can miss the last acknowledgement, and would then wait forever in an idle group.
      */
     private void appendUntilDone(CompletableFuture<Void> change, Duration pause) {
         runtime.after(
@@ -146,14 +147,14 @@ final class RaftGroup implements ConsensusGroup {
     }
 
     private static FaultException refused(NodeId node, String outcome, String reason) {
-        LOG.info("node={} is not {} reason=\"{}\"", node, outcome, reason);
-        String cause = "node " + node + " is not " + outcome + ": " + reason;
-        return FaultException.unavailable(cause, "Pharos tries again by itself");
+        LOG.info("node={} was not {} reason=\"{}\"", node, outcome, reason);
+        String cause = "node " + node + " was not " + outcome + ": " + reason;
+        return FaultException.unavailable(cause, "Pharos will retry automatically");
     }
 
     /**
-     * Tells followers the commit index at once instead of with the next heartbeat. Thread: the
-     * library's apply thread, so that term and index are of one moment.
+     * Sends the commit index to the followers immediately, instead of with the next heartbeat. Call
+     * this on the library's apply thread, so that the term and the index are consistent.
      */
     void announceCommit() {
         if (leaderTracker.leadsOthers()) {
@@ -163,9 +164,9 @@ final class RaftGroup implements ConsensusGroup {
     }
 
     /**
-     * Plans an election if this node was the only member, lost its leadership while it added a
-     * second one, and that one fell silent. The library then takes the old group of one for a
-     * living leader, and never starts an election by itself.
+     * Schedules an election if this node lost its leadership while it was adding the second member.
+     * This happens when the new member stops responding. The library then assumes that the old
+     * one-member group still has a leader, and never starts an election by itself.
      */
     private void onLeadershipEnd() {
         if (isAddingSecondMember()) {

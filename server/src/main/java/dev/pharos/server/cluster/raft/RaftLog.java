@@ -61,17 +61,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replicated log that brings all durable commands into one order, kept by a Raft group.
+ * The replicated log, which uses Raft to put all durable commands into the same order on every
+ * node.
  *
- * <p>A refused command has not happened and never will. A command that was sent and whose outcome
- * cannot be found out fails with {@link Fault.OutcomeUnknown}.
+ * <p>If a command is refused, it has not taken effect and never will. If a command was sent but its
+ * outcome cannot be determined, it fails with {@link Fault.OutcomeUnknown}.
  */
 public final class RaftLog implements CommandLog, BackupSource, RaftControl {
-    static final Fault STOPPING = new Fault.Unavailable("this node is stopping", "try another one");
+    static final Fault STOPPING =
+            new Fault.Unavailable("this node is stopping", "try another node");
 
     private static final Duration DRAIN = Duration.ofSeconds(1);
 
-    /** Number of election timeouts after which a transfer of leadership counts as failed. */
+    /** The number of election timeouts after which a leader transfer counts as failed. */
     private static final long TRANSFER_TIMEOUTS = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
@@ -99,13 +101,14 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     private volatile @Nullable RaftMember member;
 
     /**
-     * Components of the log besides its settings.
+     * The components that the log uses.
      *
-     * @param snapshotSource snapshots of the state that {@code handler} changes; if absent, no
-     *     snapshot is taken
-     * @param storage opens the log in a folder and reports when the disk is full
-     * @param cluster if absent, this node runs alone, and the log is ready when it has elected
-     *     itself
+     * @param snapshotSource the source of snapshots of the state that {@code handler} changes, or
+     *     empty to take no snapshots
+     * @param storage the function that opens the log storage in a folder. The storage reports a
+     *     full disk to the given listener.
+     * @param cluster the access to the other nodes, or empty on a standalone node. A standalone log
+     *     is ready as soon as it has elected itself.
      */
     public record Dependencies(
             CommitHandler handler,
@@ -114,7 +117,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
             Optional<ClusterAccess> cluster,
             LogMeter meter,
             Subjects subjects) {
-        /** Components of a log with the subjects of this release. */
+        /** Creates the dependencies with {@link Subjects#STANDARD}. */
         public Dependencies(
                 CommitHandler handler,
                 Optional<SnapshotSource> snapshotSource,
@@ -125,7 +128,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         }
     }
 
-    /** Components that exist only in a cluster. */
+    /** The components that exist only in a cluster. */
     private record ClusterParts(
             ProposalForwarder forwarder,
             PeerRaftTransport transport,
@@ -201,7 +204,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                         new VoteStorage.Listener(
                                 diskGuard.retryingListener(
                                         () -> member().filter(RaftMember::flushVote).isPresent()),
-                                failure -> broken("this member's vote cannot be written", failure),
+                                failure ->
+                                        broken("this member cannot save its vote to disk", failure),
                                 writes));
     }
 
@@ -224,7 +228,10 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                 new MajorityCheck(runtime, self, cluster.link(), transport, leaderTracker));
     }
 
-    /** A node that is elected counts as the leader only when a majority has caught up with it. */
+    /**
+     * Adds one more reason for a missing leader: this node was elected, but a majority has not
+     * caught up with it yet.
+     */
     private ClusterAccess withCatchUp(ClusterAccess cluster) {
         return new ClusterAccess(
                 cluster.link(),
@@ -243,10 +250,10 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /**
-     * Opens a log and brings the state back to where it was; blocks meanwhile. In a cluster the log
-     * takes commands only when its {@link #group} has been founded or joined.
+     * Opens the log, and blocks while it restores the saved state. In a cluster, the log accepts
+     * commands only after its {@link #group} has been founded or joined.
      *
-     * @throws IOException with one line that says why it cannot be opened
+     * @throws IOException if the log cannot be opened, with a one-line reason
      */
     public static RaftLog start(
             NodeRuntime runtime, RaftSettings settings, Dependencies dependencies)
@@ -270,45 +277,53 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         }
     }
 
-    /** Takes snapshots from now on, which keep the log short. */
+    /** Starts to take snapshots, which keep the log short. */
     private void startSnapshots() {
         member().ifPresent(begun -> snapshots.start(begun::snapshot));
     }
 
-    /** Starts to be a member of a group of several, founded by these nodes. */
+    /**
+     * Starts this node's member in a cluster. {@code founders} are the first members of a new
+     * group, and are empty when the node joins a group.
+     */
     void beginInGroup(List<String> founders) throws IOException {
         begin(founders);
         if (leaderTracker
-                .leads()) { // it was elected while it started, before there was a member to ask
+                .leads()) { // It was elected during the start, before the member field was set.
             noteMembers();
         }
         startSnapshots();
         monitor.orElseThrow().start(member().orElseThrow());
     }
 
-    /** Returns this node's member of the group; absent until it has begun. */
+    /**
+     * Returns this node's member of the Raft group, or empty if the member has not been started.
+     */
     Optional<RaftMember> member() {
         return Optional.ofNullable(member);
     }
 
-    /** Returns the index of the last entry in the state. */
+    /** Returns the index of the last entry that was applied to the state. */
     long lastAppliedIndex() {
         return snapshots.lastIndex();
     }
 
     /**
-     * Returns the members of the group, and the way to change them.
+     * Returns the Raft group, which lists and changes the members.
      *
-     * @throws IllegalStateException if this node runs alone
+     * @throws IllegalStateException if this node runs standalone
      */
     public ConsensusGroup group() {
         return clusterParts
                 .map(ClusterParts::group)
-                .orElseThrow(() -> new IllegalStateException("this node is alone"));
+                .orElseThrow(
+                        () ->
+                                new IllegalStateException(
+                                        "this node runs standalone, not in a cluster"));
     }
 
     /**
-     * Returns the reason why this node refuses commands; absent if it accepts them. Thread: any.
+     * Returns the reason why this node refuses commands, or empty if it accepts them. Thread-safe.
      */
     public Optional<Fault> refusal() {
         return Optional.ofNullable(availability.refusal()).or(this::lagBehindLeader);
@@ -321,13 +336,14 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     /**
      * Returns the health of this node's member.
      *
-     * @throws IllegalStateException if this node runs alone
+     * @throws IllegalStateException if this node runs standalone
      */
     public MemberHealth health() {
-        return monitor.orElseThrow(() -> new IllegalStateException("this node is alone"));
+        return monitor.orElseThrow(
+                () -> new IllegalStateException("this node runs standalone, not in a cluster"));
     }
 
-    /** Returns role, term and indexes of this node in the group; absent if it is not a member. */
+    /** Returns this node's role, term and indexes in the group, or empty if it is not a member. */
     public Optional<ClusterView.RaftStatus> status() {
         return clusterParts.isPresent()
                 ? clusterParts.get().group().status()
@@ -346,8 +362,9 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /**
-     * Returns the record of the entries whose effects this node has served. They are committed, so
-     * it may serve them again whoever leads.
+     * Returns the file that records up to which entry this node has served its state. These entries
+     * are committed, so the node may serve them again after a restart, no matter which node is the
+     * leader.
      */
     public AppliedIndexFile appliedIndex() {
         return appliedIndex;
@@ -362,9 +379,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         }
     }
 
-    /**
-     * Returns the first failure of the start, which is the cause; later ones are its consequences.
-     */
+    /** Returns the first failure during the start. It is the root cause of any later failures. */
     private Optional<IOException> startFailure() {
         return ready.isCompletedExceptionally()
                 ? Optional.of(new IOException(ready.exceptionNow().getMessage()))
@@ -375,12 +390,13 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
         Proposal<O> proposal = new Proposal<>(command, subjects);
         diskGuard.checkSpace();
-        // A caller is answered when this node has applied its command, which would take long.
+        // A lagging node refuses the command. It can answer the caller only after it has applied
+        // the command, which would take too long.
         lagBehindLeader().ifPresentOrElse(proposal::refuse, () -> proposals.add(proposal));
         return proposal.reply();
     }
 
-    /** Also waits until all commands handed over before are applied. */
+    /** Waits for a read barrier, and then until all commands before the barrier are applied. */
     @Override
     public CompletionStage<Void> barrier() {
         return readBarrier
@@ -389,13 +405,17 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                 .thenRun(() -> firstBarrier.complete(null));
     }
 
-    /** Completes when any barrier has passed since the start, so that this node has caught up. */
+    /**
+     * Returns a stage that completes when the first barrier since the start has passed. This node
+     * has then caught up with the cluster.
+     */
     public CompletionStage<Void> firstBarrier() {
         return firstBarrier;
     }
 
     /**
-     * Passes a barrier first, so that the backup has every write that any node has acknowledged.
+     * Takes a backup. It waits for a barrier first, so that the backup contains every write that
+     * any node has acknowledged.
      */
     @Override
     public CompletionStage<Backup> take() {
@@ -414,21 +434,28 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         return done;
     }
 
-    /** A member that does not take over within an election timeout leaves this one the leader. */
+    /**
+     * Transfers the leadership and waits for the result. If the target does not take over within an
+     * election timeout, this node remains the leader.
+     */
     private void transfer(NodeId to, CompletableFuture<Void> done) {
         CompletableFuture<Void> another = leaderTracker.nextLeader();
         if (!leaderTracker.leads()) {
-            done.completeExceptionally(notTransferred("the node that was asked no longer leads"));
+            done.completeExceptionally(
+                    notTransferred("the node that was asked is no longer the leader"));
             return;
         }
         if (member().filter(own -> own.transferLeadership(to.value())).isEmpty()) {
-            done.completeExceptionally(notTransferred("it is no member that could lead now"));
+            done.completeExceptionally(
+                    notTransferred(
+                            "the target node is not a voting member, or cannot lead at the"
+                                    + " moment"));
             return;
         }
         Duration timeout = settings.member().electionTimeout().multipliedBy(TRANSFER_TIMEOUTS);
         StageFailures.awaitQuietly(another, timeout);
         if (leaderTracker.leads()) {
-            done.completeExceptionally(notTransferred("it did not take over in time"));
+            done.completeExceptionally(notTransferred("the target node did not take over in time"));
         } else {
             done.complete(null);
         }
@@ -436,18 +463,23 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
 
     private static FaultException notTransferred(String reason) {
         return FaultException.unavailable(
-                "leadership was not transferred: " + reason, "see `pharos status`");
+                "leadership was not transferred: " + reason,
+                "check the nodes with `pharos status`");
     }
 
     private Backup newest() {
         try {
             return new BackupFile(member().orElseThrow().newestSnapshot(), runtime.millis());
         } catch (IOException e) {
-            throw FaultException.unavailable("no backup: " + e.getMessage(), "see the log file");
+            throw FaultException.unavailable(
+                    "the backup could not be taken: " + e.getMessage(), "see the log file");
         }
     }
 
-    /** Waits for commands in flight, then hands leadership to another member, if there is one. */
+    /**
+     * Stops the log. It first waits for the commands in flight, and then transfers the leadership
+     * to another member if possible.
+     */
     @Override
     public void close() {
         availability.stopAccepting(STOPPING);
@@ -458,7 +490,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         var _ = end(STOPPING);
         snapshots.stop();
         if (availability.isFull()) {
-            storage.shutdown(); // ends its wait for disk space, for which close would wait
+            // Otherwise close() would hang while the storage waits for disk space.
+            storage.shutdown();
         }
         member().ifPresent(RaftMember::close);
     }
@@ -479,7 +512,10 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         }
     }
 
-    /** Proposes an entry that another node has forwarded; refuses it while this disk is full. */
+    /**
+     * Proposes an entry that another node has forwarded. The entry is refused if this node's disk
+     * is full.
+     */
     private void proposeForwarded(ByteBuffer entry, long term, Consumer<ProposalResult> done) {
         diskGuard.checkSpace();
         Fault refusal = availability.refusal();
@@ -515,10 +551,15 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                                                 status -> done.accept(ProposalResult.of(status))));
     }
 
-    /** Fails the start of a node that runs alone, which would wait for disk space otherwise. */
+    /**
+     * Makes the start of a standalone node fail when the disk is full. Otherwise the start would
+     * hang until there is space.
+     */
     private void onFullDisk(String reason) {
         if (clusterParts.isEmpty()) {
-            Fault refusal = new Fault.Unavailable(reason, "make room, then start it again");
+            Fault refusal =
+                    new Fault.Unavailable(
+                            reason, "free some disk space, then start the node again");
             ready.completeExceptionally(new FaultException(refusal));
         }
     }
@@ -531,8 +572,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /**
-     * Called when this node has become leader and has been handed all entries committed before.
-     * Thread: the library's, as for the methods below.
+     * Called when this node has become the leader and has received all earlier committed entries.
+     * This method and the callbacks below run on the library's thread.
      */
     void onLeadershipBegin(long term) {
         leaderTracker.becomeLeader(term);
@@ -542,7 +583,10 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         clusterParts.ifPresent(all -> all.group().announceCommit());
     }
 
-    /** The library reports changes of the members, but not those that a leader begins with. */
+    /**
+     * Passes the current voters to the leader tracker. The library reports only changes of the
+     * members, and not the members that a new leader starts with.
+     */
     private void noteMembers() {
         if (clusterParts.isPresent()) {
             member().map(own -> own.voters().stream().map(NodeId::new).toList())
@@ -550,7 +594,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         }
     }
 
-    /** Called when all entries that are committed by now have been handed over. */
+    /** Called when all entries committed so far have been passed to the state machine. */
     void appliedAll() {
         proposals.run();
         if (proposals.isIdle()) {
@@ -558,7 +602,10 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         }
     }
 
-    /** Called when the log accepts no more entries because its disk, or the library, has failed. */
+    /**
+     * Called when the log can no longer accept entries, because its disk or the Raft library has
+     * failed.
+     */
     void failed(String cause) {
         Fault reason =
                 new Fault.Unavailable(
@@ -580,11 +627,14 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /**
-     * Stops the node, as its state may differ from what the log says. An exception thrown on a loop
-     * ends the process, so the failure is thrown there.
+     * Stops the node, because its state may no longer match the log. It does so by throwing the
+     * failure on a loop thread, where an uncaught exception ends the process.
      */
     void broken(String problem, Throwable cause) {
-        var _ = end(new Fault.Unavailable(problem, "this node stops; its log file says why"));
+        var _ =
+                end(
+                        new Fault.Unavailable(
+                                problem, "this node is stopping; see its log file for the cause"));
         loop.execute(
                 () -> {
                     throw new IllegalStateException(problem, cause);

@@ -6,10 +6,10 @@ import dev.pharos.server.spi.cluster.PeerLink;
 import java.time.Duration;
 
 /**
- * Settings of the replicated log.
+ * The settings of the replicated log.
  *
- * @param queueLimits limits of the commands that wait to be written
- * @param timeout time after which a caller hears that the outcome of its command is unknown
+ * @param queueLimits the limits for commands that are waiting to be written
+ * @param timeout the time after which a caller is told that the outcome of its command is unknown
  */
 public record RaftSettings(
         RaftMemberSettings member,
@@ -17,8 +17,8 @@ public record RaftSettings(
         Duration timeout,
         SnapshotPolicy snapshots) {
     /**
-     * Largest command in a cluster: an entry with it and other commands beside it fits in a message
-     * between nodes. Unit: bytes.
+     * The maximum size of one command in a cluster, in bytes. A log entry must fit into one message
+     * between nodes, even if it contains such a command together with other commands.
      */
     private static final int SHARED_COMMAND_MAX = PeerLink.MESSAGE_MAX - (2 << 20);
 
@@ -31,16 +31,16 @@ public record RaftSettings(
         return new ProposalQueue.Limits(queueLimits.commands, queueLimits.bytes, size, timeout);
     }
 
-    /** Limits of the waiting commands: their number, and their total size in bytes. */
+    /** The maximum number of waiting commands, and their maximum total size in bytes. */
     public record QueueLimits(int commands, long bytes) {}
 
     /**
-     * Conditions under which a snapshot is taken; each of them suffices.
+     * Defines when a snapshot is taken. Any one of the three conditions triggers a snapshot.
      *
-     * @param bytes size of the commands since the last snapshot, or the size of that snapshot's
-     *     state if it is larger
-     * @param entries number of entries since the last snapshot
-     * @param every interval at which a snapshot is taken if there are new entries
+     * @param bytes the size that the commands since the last snapshot must reach. If the state in
+     *     the last snapshot is larger, its size is used instead.
+     * @param entries the number of entries that the log must gain after the last snapshot
+     * @param every the interval at which a snapshot is taken if there are new entries
      */
     public record SnapshotPolicy(long bytes, long entries, Duration every) {}
 }

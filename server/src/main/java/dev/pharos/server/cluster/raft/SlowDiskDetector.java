@@ -5,19 +5,19 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Tells from samples of the writes of log and votes whether the disk is very slow or hangs. It
- * counts samples instead of time, so that a pause of the whole process does not count as a slow
- * disk.
+ * Detects a very slow or hanging disk by sampling the writes of the log and of votes. It counts
+ * samples instead of measuring time, so that a pause of the whole process is not mistaken for a
+ * slow disk.
  *
- * <p>Thread: one samples, any reads.
+ * <p>Only one thread may add samples. Any thread may read the result.
  */
 public final class SlowDiskDetector {
     private static final Duration SLOW = Duration.ofMillis(400);
 
-    /** Slow samples, without a quick write between them, after which the disk counts as slow. */
+    /** The disk counts as slow after this many slow samples without a fast write between them. */
     static final int SLOW_SAMPLES = 6;
 
-    /** Samples without a write after which nothing is known about the disk any more. */
+    /** After this many samples without any write, the disk no longer counts as slow. */
     static final int IDLE_SAMPLES = 240;
 
     private volatile WriteTimer.Write last = new WriteTimer.Write(0, Duration.ZERO, true);
@@ -39,12 +39,17 @@ public final class SlowDiskDetector {
         }
     }
 
-    /** Returns the duration of the write that showed the disk to be slow; empty if it is not. */
+    /**
+     * Returns the duration of the write that marked the disk as slow, or empty if the disk is not
+     * slow.
+     */
     public Optional<Duration> slowWrite() {
         return slowWrite;
     }
 
-    /** Returns whether the disk is slow, and its latest write had not ended at the last sample. */
+    /**
+     * Returns whether the disk is slow and its latest write was still running at the last sample.
+     */
     boolean isHanging() {
         return slowWrite.isPresent() && !last.hasEnded();
     }

@@ -27,21 +27,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when a snapshot is due, and takes it: the state is frozen between two entries, and
- * written while further entries are applied. A snapshot that fails does no harm, the log only stays
- * longer.
+ * Decides when a snapshot is due, and takes it. The state is frozen between two entries, and is
+ * written to disk while further entries are applied. A failed snapshot does no harm, except that
+ * the log is not shortened.
  */
 final class SnapshotScheduler {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
 
     /**
-     * Longest pause after a failed snapshot before the next automatic one. On a full disk each
-     * attempt takes up the space that an operator frees.
+     * The longest pause between a failed snapshot and the next automatic attempt. Without a pause,
+     * the attempts on a full disk would use up any space that an operator frees.
      */
     private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
 
     private static final Fault NONE =
-            new Fault.Unavailable("this log takes no snapshots", "start the node with data");
+            new Fault.Unavailable(
+                    "snapshots are not enabled for this log", "start the node with a data folder");
 
     private final NodeRuntime runtime;
     private final Optional<SnapshotSource> snapshots;
@@ -50,7 +51,7 @@ final class SnapshotScheduler {
     private final AtomicLong newEntries = new AtomicLong();
     private final AtomicBoolean underWay = new AtomicBoolean();
 
-    /** Whether automatic snapshots pause. */
+    /** Whether automatic snapshots are paused after a failure. */
     private final AtomicBoolean paused = new AtomicBoolean();
 
     private final AtomicReference<List<CompletableFuture<Void>>> requests =
@@ -59,10 +60,10 @@ final class SnapshotScheduler {
     private volatile @Nullable PendingSnapshot pendingSnapshot;
     private volatile long lastIndex;
 
-    /** Size of the state in the newest snapshot; 0 if there is none. */
+    /** The size of the state in the newest snapshot, or 0 if there is no snapshot. */
     private volatile long snapshotBytes;
 
-    /** Snapshot that is written, and that the library has not installed yet. */
+    /** A snapshot that has been written, but that the library has not installed yet. */
     private record PendingSnapshot(long index, long bytes, long begunNanos) {}
 
     SnapshotScheduler(
@@ -75,8 +76,8 @@ final class SnapshotScheduler {
     }
 
     /**
-     * Takes snapshots from now on if the state supports them; {@code snapshot} asks the library for
-     * one.
+     * Starts to take snapshots, if the state supports them. {@code snapshot} asks the library to
+     * take a snapshot.
      */
     void start(Consumer<Closure> snapshot) {
         if (snapshots.isEmpty()) {
@@ -93,7 +94,8 @@ final class SnapshotScheduler {
     }
 
     /**
-     * Returns a stage that completes when a snapshot has the state as it is now, or a later one.
+     * Requests a snapshot. The stage completes when there is a snapshot of the current state or of
+     * a later state.
      */
     CompletionStage<Void> now() {
         CompletableFuture<Void> reply = new CompletableFuture<>();
@@ -105,12 +107,17 @@ final class SnapshotScheduler {
         return reply;
     }
 
-    /** Returns the index of the last entry that was handed over, or that came in a snapshot. */
+    /**
+     * Returns the index of the last entry that was passed to the state machine or loaded with a
+     * snapshot.
+     */
     long lastIndex() {
         return lastIndex;
     }
 
-    /** Counts an entry of this size that was handed over to the state. */
+    /**
+     * Counts an entry that was passed to the state machine, and starts a snapshot if one is due.
+     */
     void countEntry(long index, long bytes) {
         lastIndex = index;
         newBytes.addAndGet(bytes);
@@ -119,9 +126,10 @@ final class SnapshotScheduler {
     }
 
     /**
-     * Freezes the state and has it written. The apply thread waits only until it is frozen.
+     * Freezes the state, and writes it in the background. The apply thread waits only until the
+     * state is frozen.
      *
-     * @param applied completes when all earlier commands are applied
+     * @param applied a future that completes when all earlier commands are applied
      */
     void save(CompletableFuture<Void> applied, DurableSnapshotWriter writer, Closure done) {
         long bytes = newBytes.get();
@@ -153,7 +161,7 @@ final class SnapshotScheduler {
         logSnapshot("loaded", new PendingSnapshot(index, size(folder), begun));
     }
 
-    /** Logs a snapshot with the index of the last entry whose effect it has. */
+    /** Writes a log line about a snapshot, including the index of its last entry. */
     private void logSnapshot(String event, PendingSnapshot snapshot) {
         LOG.info(
                 "snapshot {} index={} bytes={} millis={}",
@@ -183,9 +191,10 @@ final class SnapshotScheduler {
     }
 
     /**
-     * Begins a snapshot when the log is as long as the newest snapshot's state, and has its minimum
-     * size. So a start replays little more than there is, and snapshots write little more than the
-     * log does.
+     * Starts a snapshot if the log has grown enough. The log must reach both the configured size
+     * and the size of the last snapshot's state, or else the configured number of entries. So a
+     * restart replays about as much data as the state holds, and snapshots cause about as much disk
+     * traffic as the log.
      */
     private void beginIfDue() {
         if (paused.get()) {
@@ -267,10 +276,11 @@ final class SnapshotScheduler {
     }
 
     /**
-     * Reports a failure as a cancellation: after an I/O error the library would stop the member.
+     * Reports a failure to the library as a cancellation, because the library would stop the member
+     * after an I/O error.
      */
     private static void fail(Exception failure, Closure done) {
-        LOG.warn("snapshot failed, the log is not shortened cause=\"{}\"", failure.toString());
+        LOG.warn("snapshot failed, so the log was not shortened: cause=\"{}\"", failure.toString());
         done.run(new Status(RaftError.ECANCELED, failure.toString()));
     }
 }

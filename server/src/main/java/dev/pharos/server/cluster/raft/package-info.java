@@ -1,7 +1,7 @@
 /**
- * The replicated log of durable commands, over the JRaft library.
+ * The replicated log of durable commands, built on the JRaft library.
  *
- * <p>{@code DESIGN.md} beside this file describes the trade-offs.
+ * <p>{@code DESIGN.md} in this folder describes the design and its trade-offs.
  */
 @NullMarked
 package dev.pharos.server.cluster.raft;

@@ -22,10 +22,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * Routes commands of ephemeral clients to the node that applies them. Commands from a connection
- * are applied by the node that it is connected to. Commands for an address may arrive at any node,
- * and are applied by the address's owner, which keeps them in order; if the owner does not answer,
- * this node applies them itself.
+ * Routes commands for ephemeral instances to the node that must apply them.
+ *
+ * <p>A command from a client with a connection is applied by the node that the client is connected
+ * to. A command for an address that sends heartbeats may arrive at any node. It is forwarded to the
+ * owner of that address, which keeps such commands in order. If the owner does not answer, this
+ * node applies the command itself.
  */
 record EphemeralCommandRouter(
         EphemeralReplication replication,
@@ -65,14 +67,15 @@ record EphemeralCommandRouter(
         };
     }
 
-    /** Returns the node that owns an address; empty if it is this one. */
+    /** Returns the node that owns an address, or empty if this node owns it. */
     private Optional<NodeId> otherOwner(ClientId client) {
         return replication.otherOwner(client);
     }
 
     /**
-     * Deregisters at the owner, and then here, because the owner may not have seen a registration
-     * that this node knows. A registration made here while the owner answers is kept.
+     * Deregisters an instance at the owner, and then on this node. The second step is needed
+     * because this node may know a registration that the owner has not seen. A new registration
+     * that arrives here while the owner is answering is kept.
      */
     private CompletionStage<NamingOutcome> withdraw(NodeId owner, Deregister deregister) {
         RegistrationKey key = new RegistrationKey(deregister.service(), deregister.client());
@@ -83,7 +86,7 @@ record EphemeralCommandRouter(
     }
 
     /**
-     * Forwards a command to the owner. The result is visible at this node before the client gets
+     * Forwards a command to the owner. The result is applied on this node before the client gets
      * its answer.
      */
     private CompletionStage<NamingOutcome> forward(

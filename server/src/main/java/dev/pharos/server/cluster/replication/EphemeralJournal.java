@@ -25,13 +25,13 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Journal of the writes since the last snapshot, in numbered files beside it. Each file has a
- * header and then batches of writes, each with length and checksum. The files are appended to but
- * not synced, so killing the process loses nothing that was appended. An incomplete batch, and
- * everything after it in its file, is ignored.
+ * A journal of the writes since the last snapshot. It is kept in numbered files next to the
+ * snapshot. Each file has a header, followed by batches of writes with a length and a checksum
+ * each.
  *
- * <p>Limit: {@value #BYTES_MAX} bytes in a file; further writes are only in the next snapshot.
- * Thread: one at a time.
+ * <p>The files are not synced, but appended data survives if the process is killed. An incomplete
+ * batch is ignored, together with the rest of its file. A file holds at most {@value #BYTES_MAX}
+ * bytes, and further writes are saved only by the next snapshot. Not thread-safe.
  */
 final class EphemeralJournal implements AutoCloseable {
     private static final long MAGIC = 0x504841524f535752L; // "PHAROSWR"
@@ -47,7 +47,7 @@ final class EphemeralJournal implements AutoCloseable {
     private @Nullable FileChannel open;
 
     /**
-     * Opens the journal beside a snapshot. Existing files are kept until {@link #deleteUpTo}
+     * Opens the journal next to a snapshot file. Existing files are kept until {@link #deleteUpTo}
      * deletes them.
      */
     EphemeralJournal(Path snapshot) throws IOException {
@@ -67,7 +67,7 @@ final class EphemeralJournal implements AutoCloseable {
                     read(in, strings, writes);
                 }
             } catch (EOFException _) {
-                // the process was killed during this write
+                // The file has ended, possibly in a write that a kill interrupted.
             } catch (CodecException e) {
                 throw new IOException(file + " cannot be read: " + e.getMessage(), e);
             }
@@ -90,7 +90,7 @@ final class EphemeralJournal implements AutoCloseable {
         }
     }
 
-    /** Appends a batch, or nothing if that fails. */
+    /** Appends a batch. If the write fails, no part of the batch remains in the file. */
     void append(List<Delta> writes) throws IOException {
         ByteWriter out = new ByteWriter();
         out.each(writes, ReplicationFields::delta);
@@ -129,16 +129,19 @@ final class EphemeralJournal implements AutoCloseable {
     }
 
     /**
-     * Continues in a new file.
+     * Closes the current file, so that further writes go to a new file.
      *
-     * @return the number of the last file before it
+     * @return the number of the last file that was written
      */
     long startNewFile() throws IOException {
         close();
         return number;
     }
 
-    /** Deletes all files up to this one, because a snapshot includes their writes. */
+    /**
+     * Deletes all files up to and including the number {@code last}. Call this when a snapshot
+     * includes their writes.
+     */
     void deleteUpTo(long last) throws IOException {
         for (Path file : existingFiles().headMap(last, true).values()) {
             Files.delete(file);

@@ -39,10 +39,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Replicates ephemeral instances between this node and its peers. It sends this node's writes to
- * them, compares contents at regular intervals, and merges the state of a peer that is ahead.
+ * the peers, and regularly compares its data with theirs. If a peer is ahead, it fetches and merges
+ * that peer's state.
  *
- * <p>Thread: the state of peers belongs to a loop of its own; requests of peers are answered on the
- * thread where they arrive.
+ * <p>The state about peers is accessed only on this component's own loop. Requests from peers are
+ * answered on the thread on which they arrive.
  */
 public final class EphemeralReplication implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EphemeralReplication.class);
@@ -61,7 +62,7 @@ public final class EphemeralReplication implements AutoCloseable {
     private final NodeId self;
     private LiveNodes liveNodes;
 
-    /** Whether the last change of liveness was not applied, so that it must be passed on again. */
+    /** Whether the last liveness update failed and must be sent to the state again. */
     private boolean isLivenessPending;
 
     private long comparedMillis;
@@ -70,9 +71,9 @@ public final class EphemeralReplication implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Components that the replication connects.
+     * The components that replication uses.
      *
-     * @param local applies commands at this node
+     * @param local the log that applies commands on this node
      */
     public record Dependencies(
             EphemeralCommandLog local, EphemeralReplica state, PeerLink link, ClusterView view) {}
@@ -104,9 +105,11 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Starts the replication. Order: after the durable state and the snapshot are restored, before
-     * any client request. Completes when this node holds what the reachable nodes hold, or has
-     * waited long enough.
+     * Starts the replication. The stage completes when this node has merged the data of all
+     * reachable nodes, or when the timeout for that has passed.
+     *
+     * <p>Call this after the durable state and the snapshot are restored, and before any client
+     * request is accepted.
      */
     public static CompletionStage<EphemeralReplication> start(
             NodeRuntime runtime, ReplicationSettings settings, Dependencies dependencies) {
@@ -122,7 +125,7 @@ public final class EphemeralReplication implements AutoCloseable {
                         });
     }
 
-    /** Returns the log that routes commands of clients to the node that applies them. */
+    /** Returns the log that routes each client command to the node that must apply it. */
     public EphemeralCommandLog log() {
         return new EphemeralCommandRouter(
                 this, dependencies.local(), dependencies.link(), settings);
@@ -141,7 +144,7 @@ public final class EphemeralReplication implements AutoCloseable {
         return heartbeats;
     }
 
-    /** Returns the node that owns an address; empty if it is this one. */
+    /** Returns the node that owns an address, or empty if this node owns it. */
     Optional<NodeId> otherOwner(ClientId client) {
         RendezvousHash nodes = living;
         return nodes.nodes().size() == 1 && nodes.nodes().getFirst().equals(self)
@@ -169,8 +172,8 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Completes {@code filled} when the states of all reachable nodes have been merged, or the time
-     * is over.
+     * Completes {@code filled} when the states of all reachable nodes have been merged, or when the
+     * timeout has passed.
      */
     private void awaitInitialState(CompletableFuture<Void> filled) {
         long waited = runtime.steadyMillis() - startMillis;
@@ -182,7 +185,12 @@ public final class EphemeralReplication implements AutoCloseable {
         boolean isOver = waited >= settings.initialStateTimeout().toMillis();
         if (isOver || lacking.isEmpty()) {
             long taken = peers.all().stream().filter(ReplicationPeer::isMerged).count();
-            LOG.info("caught up from={} of={} millis={}", taken, others.size(), waited);
+            LOG.info(
+                    "ephemeral instances loaded from other nodes: caught up from={} of={}"
+                            + " millis={}",
+                    taken,
+                    others.size(),
+                    waited);
             filled.complete(null);
         } else {
             lacking.forEach(this::compareAgain);
@@ -190,7 +198,10 @@ public final class EphemeralReplication implements AutoCloseable {
         }
     }
 
-    /** Compares again, because a node that is starting too may not have answered the first time. */
+    /**
+     * Compares data with a node again. A node that is also starting may not have answered the first
+     * time.
+     */
     private void compareAgain(Node node) {
         node.id()
                 .filter(dependencies.link()::reaches)
@@ -206,7 +217,7 @@ public final class EphemeralReplication implements AutoCloseable {
                 : node.liveness() != PeerLiveness.UP && !node.problem().isEmpty();
     }
 
-    /** Updates liveness, and compares contents if that is due. */
+    /** Updates the liveness of the peers, and compares data with them if a comparison is due. */
     private void runRound() {
         if (closed) {
             return;
@@ -221,8 +232,7 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Compacts the version vector, if all nodes are present; nodes that are lost are not
-     * considered.
+     * Compacts the version vector if all nodes are present. Nodes that count as lost are ignored.
      */
     private void compactVersions() {
         List<Node> nodes = dependencies.view().now().nodes();
@@ -251,7 +261,7 @@ public final class EphemeralReplication implements AutoCloseable {
         updateLiveNodes();
     }
 
-    /** Passes the liveness of the nodes on if it has changed. */
+    /** Recomputes which nodes are alive, and passes the result to the state if it has changed. */
     private void updateLiveNodes() {
         peers.all().forEach(peer -> peer.noteReturn(state().lastReturnMillis()));
         LiveNodes now = peers.liveNodes(dependencies.view().now());
@@ -260,7 +270,10 @@ public final class EphemeralReplication implements AutoCloseable {
             return;
         }
         if (!now.living().equals(liveNodes.living())) {
-            LOG.info("living={} complete={}", now.living(), now.complete());
+            LOG.info(
+                    "the set of live nodes has changed: living={} complete={}",
+                    now.living(),
+                    now.complete());
         }
         liveNodes = now;
         isLivenessPending = false;
@@ -283,7 +296,7 @@ public final class EphemeralReplication implements AutoCloseable {
     private void compare(ReplicationPeer peer) {
         if (dependencies.link().reaches(peer.id)) {
             peer.comparing++;
-            // Through the loop, so that all writes counted in the report are sent before it.
+            // Send it through the loop, so that all writes that the report counts are sent first.
             var _ = report(peer.id).thenAcceptAsync(mine -> ask(peer, mine), loop);
         }
     }
@@ -306,7 +319,10 @@ public final class EphemeralReplication implements AutoCloseable {
                         .whenComplete(
                                 (_, failure) -> {
                                     if (failure != null) {
-                                        LOG.debug("{} not compared: {}", peer.id, failure);
+                                        LOG.debug(
+                                                "could not compare instances with node {}: {}",
+                                                peer.id,
+                                                failure);
                                     }
                                     loop.execute(() -> peer.comparing--);
                                 });
@@ -338,8 +354,9 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Applies a peer's report. Nodes that are hidden here become visible only after this peer's
-     * state has been merged, because that includes what happened there meanwhile.
+     * Applies a peer's report. The report may say that a node is alive whose clients are hidden
+     * here. These clients are shown again only after the peer's state has been merged, because that
+     * state includes the changes that this node has missed.
      */
     private void applyReport(ReplicationPeer peer, Report report) {
         long now = runtime.steadyMillis();
@@ -372,7 +389,7 @@ public final class EphemeralReplication implements AutoCloseable {
             then.run();
             updateLiveNodes();
         } else {
-            LOG.info("state of {} not received: {}", peer.id, failure.toString());
+            LOG.info("could not fetch the instances of node {}: {}", peer.id, failure.toString());
         }
     }
 
@@ -434,7 +451,11 @@ public final class EphemeralReplication implements AutoCloseable {
         };
     }
 
-    /** The sender's own writes arrive before its report, so those still missing are lost. */
+    /**
+     * Applies a report that a peer has sent, and fetches the peer's state if any of its own writes
+     * are missing here. Such writes must have been lost, because a peer sends its writes before its
+     * report.
+     */
     private void compareDigests(NodeId from, Digest mine, Report theirs) {
         ReplicationPeer peer = peers.get(from);
         applyReport(peer, theirs);
@@ -453,8 +474,8 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * A refusal is not sent: the node that asked runs the command itself, and gets the same
-     * refusal.
+     * Writes the result of a forwarded command. A refusal is sent as an empty result. The asking
+     * node then runs the command itself, and gets the same refusal.
      */
     private static void performed(ByteWriter out, AppliedCommand appliedCommand) {
         Optional<List<Delta>> writes =

@@ -23,10 +23,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * File with a snapshot of the ephemeral instances: the time for instance lists, the version vector,
- * and one part per entry. Version 1, written by standalone nodes only, has one part per service
- * instead. A new file replaces the old one atomically. A crash of the process leaves one of the two
- * intact; after a crash of the machine both may be damaged.
+ * A file with a snapshot of the ephemeral instances. It contains the reference time of instance
+ * lists, the version vector, and one part for each entry. Version 1, which only standalone nodes
+ * wrote, has one part for each service instead.
+ *
+ * <p>A new file replaces the old file atomically. After a crash of the process, one of the two
+ * files is intact. After a crash of the machine, both may be damaged.
  */
 record EphemeralSnapshotFile(Path file) {
     private static final ChecksummedFile.Kind KIND =
@@ -62,9 +64,10 @@ record EphemeralSnapshotFile(Path file) {
     }
 
     /**
-     * Returns the snapshot; absent if there is no file.
+     * Returns the snapshot, or empty if the file does not exist.
      *
-     * @throws IOException in one line, what is wrong with the file, and where
+     * @throws IOException if the file is invalid. Its one-line message names the problem and its
+     *     position.
      */
     Optional<EphemeralSnapshot> read() throws IOException {
         if (!Files.exists(file)) {
@@ -98,7 +101,10 @@ record EphemeralSnapshotFile(Path file) {
         return out.toBytes();
     }
 
-    /** Reads a part of version 1: the registrations for one service, the latest last. */
+    /**
+     * Reads a part in format version 1. It contains the registrations of one service, from oldest
+     * to newest.
+     */
     private static List<ReplicatedEntry> service(ByteReader part) {
         ServiceName name = NamingFields.name(part);
         List<ReplicatedEntry> entries = new ArrayList<>();

@@ -21,20 +21,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves snapshots of the ephemeral instances to a file, at most one every {@link #PAUSE}. Between
- * them, this node's own writes are appended to a journal at once. Nothing is synced to disk. After
- * a restart, at most the latest writes of other nodes are missing, which those nodes still have.
+ * Saves snapshots of the ephemeral instances to a file, with at least {@link #PAUSE} between two
+ * snapshots. In the meantime, this node's own writes are appended to a journal immediately. Nothing
+ * is synced to disk. After a restart, only the latest writes of other nodes can be missing, and
+ * these nodes still have them.
  *
- * <p>Thread: the thread that makes a change only queues it; other threads write the files. Limit:
- * {@value #WAITING_MAX} writes queued for the journal; further ones are only in the next snapshot.
+ * <p>The thread that makes a change only queues it, and other threads write the files. At most
+ * {@value #WAITING_MAX} writes are queued for the journal. Further writes are saved only by the
+ * next snapshot.
  */
 public final class EphemeralSnapshots implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EphemeralSnapshots.class);
     private static final Duration PAUSE = Duration.ofMillis(200);
 
     /**
-     * Pause after a snapshot, as a multiple of the time it took. This bounds the cost of large
-     * snapshots.
+     * The pause after a snapshot, as a multiple of the time that the snapshot took. This limits the
+     * cost of large snapshots.
      */
     private static final int PAUSE_FACTOR = 20;
 
@@ -45,7 +47,10 @@ public final class EphemeralSnapshots implements AutoCloseable {
     private final EphemeralSnapshotFile file;
     private final EphemeralJournal journal;
 
-    /** Writes the journal. It may wait for the disk, and no request waits for it. */
+    /**
+     * The executor that writes the journal. It may block on the disk, because no request waits for
+     * it.
+     */
     private final Executor appender;
 
     private final Queue<List<Delta>> waiting = new ConcurrentLinkedQueue<>();
@@ -69,22 +74,22 @@ public final class EphemeralSnapshots implements AutoCloseable {
     }
 
     /**
-     * Restores the state from the files, if they are readable, and keeps them up to date from now
-     * on. Blocks.
+     * Restores the state from the files if they are readable, and keeps the files up to date from
+     * now on. Blocks.
      *
-     * @throws IOException in one line, if the folder cannot be read
+     * @throws IOException if the folder cannot be read, with a one-line reason
      */
     public static EphemeralSnapshots start(NodeRuntime runtime, Path file, EphemeralState state)
             throws IOException {
         EphemeralSnapshots snapshots = new EphemeralSnapshots(runtime, file, state);
         snapshots.restore();
-        // The first call is slow, because it loads classes.
+        // Warm up with an empty batch, because the first call is slow while it loads classes.
         snapshots.appender.execute(() -> snapshots.append(List.of()));
         state.onChange(snapshots::changed);
         return snapshots;
     }
 
-    /** Writes the last changes, after any snapshot in progress is complete. Blocks. */
+    /** Waits for any running snapshot, and then saves the latest changes. Blocks. */
     @Override
     public void close() {
         closed = true;
@@ -92,7 +97,7 @@ public final class EphemeralSnapshots implements AutoCloseable {
         try {
             startNewJournal();
         } catch (IOException e) {
-            LOG.warn("closing: {}", e.toString());
+            LOG.warn("could not close the journal of instances: {}", e.toString());
         }
     }
 
@@ -107,7 +112,7 @@ public final class EphemeralSnapshots implements AutoCloseable {
         if (ephemeralSnapshot.isPresent()) {
             state.restore(ephemeralSnapshot.get()).toCompletableFuture().join();
             LOG.info(
-                    "restored, unconfirmed until clients register: {}",
+                    "ephemeral instances restored, unconfirmed until clients register: {}",
                     size(ephemeralSnapshot.get()));
         }
     }
@@ -116,7 +121,6 @@ public final class EphemeralSnapshots implements AutoCloseable {
         return Optional.of(journal.read());
     }
 
-    /** Reads a file. */
     private interface Reading<T> {
         Optional<T> read() throws IOException;
     }
@@ -156,8 +160,8 @@ public final class EphemeralSnapshots implements AutoCloseable {
     }
 
     /**
-     * Appends everything that is queued. Writes queued meanwhile are appended too, or start a new
-     * task.
+     * Appends all queued writes to the journal. Writes that are queued during this call are either
+     * appended too, or start a new task.
      */
     private void append() {
         do {
@@ -179,8 +183,9 @@ public final class EphemeralSnapshots implements AutoCloseable {
                 journal.append(batch);
             } catch (IOException e) {
                 LOG.debug(
-                        "left to the next snapshot: {}",
-                        e.toString()); // the snapshot logs what is wrong
+                        "could not append to the journal, so the next snapshot will save these"
+                                + " writes: {}",
+                        e.toString()); // The snapshot will log a warning.
             }
         }
     }
@@ -211,33 +216,37 @@ public final class EphemeralSnapshots implements AutoCloseable {
     }
 
     /**
-     * Synchronized, because only {@link #close} may run at the same time as a scheduled snapshot.
+     * Saves a snapshot if anything has changed. The method is synchronized because {@link #close}
+     * may call it while a scheduled snapshot is running.
      */
     private synchronized void save() {
         if (!changed.getAndSet(false)) {
             return;
         }
         try {
-            // No new journal while snapshots fail, or journal files would pile up.
+            // Do not start a new journal file while snapshots fail, or the files would pile up.
             long last = failing ? 0 : startNewJournal();
             file.write(state.ephemeralSnapshot().toCompletableFuture().join());
             forget(last);
             if (failing) {
-                LOG.info("the snapshot of instances is written again");
+                LOG.info("the snapshot of instances can be written again");
             }
             failing = false;
         } catch (IOException | CompletionException e) {
             changed.set(true);
             if (!failing) {
                 LOG.warn(
-                        "instances would be missing after a restart, no snapshot written: {}",
+                        "cannot write the snapshot of instances, so instances may be missing after"
+                                + " a restart: {}",
                         messageOf(e));
             }
             failing = true;
         }
     }
 
-    /** Starts a new journal file. The next snapshot includes everything in the files before it. */
+    /**
+     * Starts a new journal file. The next snapshot will include all writes in the earlier files.
+     */
     private long startNewJournal() throws IOException {
         synchronized (journal) {
             return journal.startNewFile();

@@ -18,19 +18,24 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
- * Forwards heartbeats of addresses to the nodes that own them, in batches and without waiting for
- * an answer. The clients have been answered already.
+ * Forwards heartbeats to the nodes that own their addresses. It sends them in batches and does not
+ * wait for an answer, because the clients have already been answered.
  *
- * <p>Limit: {@value #WAITING_MAX} queued heartbeats. Further ones are dropped, which the next
- * heartbeat of the same address makes up for.
+ * <p>At most {@value #WAITING_MAX} heartbeats are queued. Further heartbeats are dropped, which is
+ * harmless because each address soon sends its next heartbeat.
  */
 final class ForwardedHeartbeats {
     private static final int WAITING_MAX = 1 << 17;
 
-    /** Keys per message; this many fit into one even with the longest names. */
+    /**
+     * The maximum number of keys in one message. This many keys fit even with the longest names.
+     */
     private static final int BATCH_MAX = 1 << 10;
 
-    /** Older heartbeats have waited through a suspension of the process, and prove nothing. */
+    /**
+     * Queued heartbeats older than this are dropped. They were delayed by a pause of the process,
+     * so they no longer prove that a client is alive.
+     */
     private static final long AGE_MAX_MILLIS = 5_000;
 
     private final NodeRuntime runtime;
@@ -54,7 +59,7 @@ final class ForwardedHeartbeats {
         this.owner = owner;
     }
 
-    /** Queues a heartbeat. Thread: any. */
+    /** Queues a heartbeat. Thread-safe. */
     void add(RegistrationKey key) {
         if (waiting.size() < WAITING_MAX) {
             waiting.add(key);

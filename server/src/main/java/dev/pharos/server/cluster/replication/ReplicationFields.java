@@ -23,7 +23,10 @@ final class ReplicationFields {
     private static final int PUT = 1;
     private static final int REMOVAL = 2;
 
-    /** Each entry names three of them, and a cluster has few. */
+    /**
+     * Reuses equal incarnation objects to save memory. Each entry refers to three incarnations, and
+     * a cluster has only a few different incarnations.
+     */
     private static final SharedValues<NodeIncarnation> INCARNATIONS = new SharedValues<>();
 
     private ReplicationFields() {}

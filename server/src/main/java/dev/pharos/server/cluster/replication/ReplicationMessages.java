@@ -21,24 +21,32 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Binary format of the messages of topic {@code REPLICATION}. Their first byte is the kind of the
- * message.
+ * Binary format of the messages with the topic {@code REPLICATION}. The first byte of a message is
+ * its kind.
  */
 final class ReplicationMessages {
     private static final int REGISTER = 1;
     private static final int DEREGISTER = 2;
 
-    /** Kind of a message. Its number must never be reused for another one. */
+    /** The kind of a message. Never reuse the number of a kind. */
     enum Kind {
-        /** One-way: the sender's time for instance lists, and its writes in order. */
+        /**
+         * A one-way message with the sender's reference time for instance lists, and its writes in
+         * order.
+         */
         WRITES(1),
-        /** One-way: keys of addresses whose heartbeats the sender received. */
+        /**
+         * A one-way message with the keys of the addresses whose heartbeats the sender has
+         * received.
+         */
         RENEWALS(2),
-        /** Request: exchanges status reports. */
+        /**
+         * A request that carries the sender's status report. The answer is the receiver's report.
+         */
         REPORT(3),
-        /** Request: asks for a piece of the receiver's state. */
+        /** A request for one piece of the receiver's state. */
         STATE_PIECE(4),
-        /** Request: asks the receiver to apply a command. */
+        /** A request that asks the receiver to apply a command. */
         COMMAND(5);
 
         private final int number;
@@ -49,10 +57,10 @@ final class ReplicationMessages {
     }
 
     /**
-     * Status report of a node.
+     * The status report of a node.
      *
      * @param reaches whether the sender can reach the receiver
-     * @param refMillis the sender's time for instance lists
+     * @param refMillis the sender's reference time for instance lists
      * @param heardNodes the other nodes that the sender can reach
      */
     record Report(
@@ -63,25 +71,25 @@ final class ReplicationMessages {
             List<HeardNode> heardNodes) {}
 
     /**
-     * Incarnation of a node that is in reach of the sender.
+     * Another node that the sender of a report can reach.
      *
-     * @param agoMillis time since the sender last heard from it
+     * @param agoMillis the time since the sender last received a message from that node
      */
     record HeardNode(NodeIncarnation incarnation, long agoMillis) {}
 
     /**
-     * Request for a piece of a state.
+     * A request for one piece of a node's state.
      *
-     * @param copy number of the state that is being transferred; 0 starts a new transfer
-     * @param from position at which the piece begins
+     * @param copy the number of the running transfer, or 0 to start a new transfer
+     * @param from the position at which the piece begins
      */
     record PieceRequest(VersionVector seen, long copy, int from) {}
 
     /**
-     * Piece of a state.
+     * One piece of a node's state. {@code versions} and {@code order} describe the whole state, and
+     * not only this piece.
      *
-     * @param next position of the next piece; absent for the last one
-     * @param versions version vector of the whole state; {@code order} is of the whole state too
+     * @param next the position of the next piece, or empty if this is the last piece
      */
     record Piece(
             long copy,
@@ -116,7 +124,7 @@ final class ReplicationMessages {
         return out.toBytes();
     }
 
-    /** Decodes an answer, which must end after these fields. */
+    /** Decodes an answer with {@code fields}, and checks that no bytes remain. */
     static <T> T read(byte[] answer, Function<ByteReader, T> fields) {
         ByteReader in = new ByteReader(answer);
         T read = fields.apply(in);
@@ -206,7 +214,10 @@ final class ReplicationMessages {
         out.each(deregister.earlierAddresses(), NamingFields::address);
     }
 
-    /** Decodes a command. Its time is that of the receiver's clock. */
+    /**
+     * Decodes a command. The command gets the time {@code atMillis}, which is from the receiver's
+     * clock.
+     */
     static EphemeralCommand command(ByteReader in, long atMillis) {
         int kind = in.int8();
         return switch (kind) {

@@ -11,25 +11,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * State of the replication with one other node. Thread: one at a time. Unit: milliseconds of the
- * monotonic clock.
+ * The state of the replication with one other node. All times are milliseconds of the monotonic
+ * clock. Not thread-safe.
  */
 final class ReplicationPeer {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationPeer.class);
 
     /**
-     * Number of comparisons with unequal content in a row after which the whole state is requested.
-     * Constant changes can hide a difference for as long.
+     * The peer's whole state is requested after this many unequal comparisons in a row. Without
+     * this limit, constant writes could hide a real difference forever.
      */
     private static final int UNEQUAL_ROUNDS_MAX = 15;
 
     final NodeId id;
     private long heardMillis;
 
-    /** Time when another node last heard from it. */
+    /** The time when another node last received a message from the peer. */
     private long heardElsewhereMillis;
 
-    /** Time when a client has last returned while the clients of this node were visible. */
+    /**
+     * The last time that a client reconnected after losing its node. It is updated only while the
+     * peer's clients are visible.
+     */
     private long lastReturnMillis = GracePeriod.NEVER;
 
     private boolean isGraceProlonged;
@@ -37,16 +40,16 @@ final class ReplicationPeer {
     private long boot;
     private boolean reachesThis;
 
-    /** Whether contents have been compared since the node was connected or restarted. */
+    /** Whether data has been compared with the peer since it connected or restarted. */
     private boolean compared;
 
-    /** Whether a request for its state is in progress. */
+    /** Whether a request for the peer's state is in progress. */
     boolean requestingState;
 
-    /** Number of comparisons in progress. */
+    /** The number of comparisons in progress. */
     int comparing;
 
-    /** Whether its state has been merged since this node started. */
+    /** Whether the peer's state has been merged since this node started. */
     private boolean merged;
 
     private Presence presence = Presence.AWAY;
@@ -73,7 +76,7 @@ final class ReplicationPeer {
         seen = report.digest().versions();
     }
 
-    /** Applies the report of a reachable node that it has heard from this one. */
+    /** Records that another node has reported recent contact with this peer. */
     void heardElsewhere(ReplicationMessages.HeardNode there, long nowMillis) {
         long atMillis = nowMillis - Math.max(0, there.agoMillis());
         heardElsewhereMillis = Math.max(heardElsewhereMillis, atMillis);
@@ -83,13 +86,14 @@ final class ReplicationPeer {
         }
     }
 
-    /** Returns whether instances of clients connected to the node are visible. */
+    /** Returns whether the instances of clients that are connected to the peer are visible. */
     boolean isShown() {
         return presence.isShown();
     }
 
     /**
-     * Notes that a client has returned: more may follow. Hidden ones are not shown again for that.
+     * Records that a client has reconnected, which extends the grace period because more clients
+     * may follow. This has no effect if the peer's clients are already hidden.
      */
     void noteReturn(long atMillis) {
         if (isShown()) {
@@ -97,7 +101,9 @@ final class ReplicationPeer {
         }
     }
 
-    /** Returns the latest known run of the node. */
+    /**
+     * Returns the latest known incarnation of the peer. Each start of a node is a new incarnation.
+     */
     NodeIncarnation incarnation() {
         return new NodeIncarnation(id, boot);
     }
@@ -106,12 +112,15 @@ final class ReplicationPeer {
         return heardMillis;
     }
 
-    /** Returns how long no node has heard it; at most as long as this node has known of it. */
+    /**
+     * Returns the time since any node last had contact with the peer. It is never longer than the
+     * time since this node learned of the peer.
+     */
     long silentMillis(long nowMillis) {
         return nowMillis - Math.max(heardMillis, heardElsewhereMillis);
     }
 
-    /** Records that its state has been merged. */
+    /** Records that the peer's state has been merged. */
     void setMerged() {
         merged = true;
         compared = true;
@@ -129,7 +138,7 @@ final class ReplicationPeer {
         return boot;
     }
 
-    /** Returns its version vector, as last reported. */
+    /** Returns the version vector that the peer reported last. */
     VersionVector seen() {
         return seen;
     }
@@ -139,9 +148,9 @@ final class ReplicationPeer {
     }
 
     /**
-     * Updates and returns the liveness. A node that returns counts as present only after its
-     * changes since then are known. A node that only other nodes hear from is alive, and so are the
-     * clients connected to it.
+     * Updates and returns the peer's liveness. A peer that returns counts as present only after
+     * this node has received the changes that it missed. If only other nodes can reach the peer,
+     * the peer and its connected clients still count as alive.
      */
     Presence presence(ReplicationSettings settings, long nowMillis) {
         long missing = silentMillis(nowMillis);
@@ -162,17 +171,17 @@ final class ReplicationPeer {
     private void logProlongedGrace(boolean isProlonged) {
         if (isProlonged && !isGraceProlonged) {
             LOG.info(
-                    "the failover grace of node={} goes on while clients return; dead ones"
-                            + " may stay listed",
+                    "the failover grace period of node={} is extended while clients are still"
+                            + " reconnecting; dead instances may stay listed for longer",
                     id);
         }
         isGraceProlonged = isProlonged;
     }
 
     /**
-     * Returns whether the other node's state should be requested: if writes are missing here for
-     * longer than their delivery takes, or if both have seen the same writes and yet differ. Order:
-     * once per comparison.
+     * Returns whether the peer's state should be requested. That is the case if writes have been
+     * missing here for longer than their delivery takes. It is also the case if both nodes have
+     * seen the same writes but have different data. Call this exactly once for each comparison.
      */
     boolean isAhead(Digest mine, Digest theirs) {
         boolean same = mine.versions().hasSameWrites(theirs.versions());

@@ -19,12 +19,16 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Liveness of the other nodes, as observed by this node and as reported by nodes in reach.
+ * Tracks the liveness of the other nodes, from this node's own observations and from the reports of
+ * reachable nodes.
  *
- * <p>Thread: one at a time, unless stated otherwise.
+ * <p>Not thread-safe, except where a method says so.
  */
 final class ReplicationPeers {
-    /** Time that the clients of a removed node have to move, from when it was last heard. */
+    /**
+     * How long the clients of a removed node have to move to another node. The time counts from the
+     * last contact with the removed node.
+     */
     private static final long LEAVING_MILLIS = 20_000;
 
     private final NodeRuntime runtime;
@@ -35,7 +39,7 @@ final class ReplicationPeers {
     private final TreeMap<NodeId, ReplicationPeer> peers = new TreeMap<>();
     private Set<NodeId> connectionNodes = Set.of();
 
-    /** Incarnations of the nodes in reach, with the time when each was last heard. */
+    /** The incarnations of the reachable nodes, each with the time of the last contact. */
     private volatile Map<NodeIncarnation, Long> heard = Map.of();
 
     ReplicationPeers(
@@ -47,7 +51,7 @@ final class ReplicationPeers {
         this.startMillis = runtime.steadyMillis();
     }
 
-    /** Returns the state of a node, which is created if it is new. */
+    /** Returns the replication state for a node, and creates it if the node is new. */
     ReplicationPeer get(NodeId id) {
         return peers.computeIfAbsent(id, one -> new ReplicationPeer(one, runtime.steadyMillis()));
     }
@@ -60,14 +64,15 @@ final class ReplicationPeers {
         return peers.keySet();
     }
 
-    /** Sets the nodes that have registrations from connections. */
+    /** Sets the nodes that have instances registered through client connections. */
     void setConnectionNodes(Set<NodeId> nodes) {
         connectionNodes = nodes;
     }
 
     /**
-     * Applies what a node in reach reports about others. Returns the nodes that are hidden here;
-     * pass them to {@link #setShown} once their changes since then are known.
+     * Applies a reachable node's report about other nodes. Returns the reported nodes whose clients
+     * are hidden here. Pass them to {@link #setShown} after this node has received the changes that
+     * it missed.
      */
     List<HeardNode> applyReport(List<HeardNode> others, long nowMillis) {
         List<HeardNode> hidden = new ArrayList<>();
@@ -86,7 +91,10 @@ final class ReplicationPeers {
         hidden.forEach(one -> get(one.incarnation().node()).heardElsewhere(one, heardMillis));
     }
 
-    /** Returns the nodes that this one hears from, for a report to another node. Thread: any. */
+    /**
+     * Returns the nodes that this node has contact with, for a report to the node {@code other}.
+     * Thread-safe.
+     */
     List<HeardNode> heardNodesExcept(NodeId other) {
         long now = runtime.steadyMillis();
         return heard.entrySet().stream()
@@ -95,7 +103,10 @@ final class ReplicationPeers {
                 .toList();
     }
 
-    /** Returns the liveness of all members and of all nodes with registrations from connections. */
+    /**
+     * Returns the liveness of all members, and of all other nodes that still have instances
+     * registered through client connections.
+     */
     LiveNodes liveNodes(Cluster cluster) {
         long now = runtime.steadyMillis();
         boolean allNamed = cluster.nodes().stream().allMatch(node -> node.id().isPresent());
@@ -114,11 +125,12 @@ final class ReplicationPeers {
         for (ReplicationPeer peer : peers.values()) {
             boolean member = members.contains(peer.id);
             Presence presence = peer.presence(settings, now);
-            // A node that has just joined may not know all members yet, so others' word counts too.
+            // Contact with any node counts here, because this node may have just joined and may not
+            // know all members yet.
             if (allNamed && !member && peer.silentMillis(now) > LEAVING_MILLIS) {
                 presence = Presence.LOST;
             } else if (presence == Presence.LOST && member && !hasMajority) {
-                presence = Presence.HIDDEN; // this node itself may be cut off
+                presence = Presence.HIDDEN; // This node may be the one that is cut off.
             }
             seen.put(peer.id, new LiveNodes.Peer(peer.boot(), presence));
             if (member
@@ -144,9 +156,11 @@ final class ReplicationPeers {
     }
 
     /**
-     * Returns the nodes that share the heartbeat checks. A node that reaches others, but is reached
-     * by none, is not among them: they forward no heartbeats to it, and would receive its verdicts.
-     * So it is with a node that was removed from the cluster.
+     * Returns the nodes that own addresses and check their heartbeats.
+     *
+     * <p>This node is excluded if it reaches other nodes but none of them reaches it, as happens
+     * after its removal from the cluster. It would get no forwarded heartbeats, so it would wrongly
+     * expire instances and replicate these removals.
      */
     private List<NodeId> owners(Cluster cluster, List<NodeId> living, Set<NodeId> members) {
         List<NodeId> reached =

@@ -3,15 +3,16 @@ package dev.pharos.server.cluster.replication;
 import java.time.Duration;
 
 /**
- * Settings for the replication of ephemeral instances.
+ * The settings for the replication of ephemeral instances.
  *
- * @param compareInterval interval at which each two nodes compare their contents
- * @param timeout time without a message after which a node is out of reach
- * @param grace time for which clients of a node remain visible when no node in reach hears from it
- * @param lostAfter time after which these clients are dropped for good
- * @param heartbeatInterval interval at which heartbeats are forwarded
- * @param answerTimeout time to wait for the answer of an address's owner
- * @param initialStateTimeout maximum time that a start waits for the state of other nodes
+ * @param compareInterval the interval at which each pair of nodes compares its data
+ * @param timeout the time without a message after which a node counts as unreachable
+ * @param grace how long a node's clients stay visible after all reachable nodes have lost contact
+ *     with that node
+ * @param lostAfter the time after which these clients are removed permanently
+ * @param heartbeatInterval the interval at which heartbeats are forwarded
+ * @param answerTimeout how long to wait for an answer from the owner of an address
+ * @param initialStateTimeout how long a starting node waits for the state of other nodes
  */
 public record ReplicationSettings(
         Duration compareInterval,
@@ -21,7 +22,10 @@ public record ReplicationSettings(
         Duration heartbeatInterval,
         Duration answerTimeout,
         Duration initialStateTimeout) {
-    /** Returns the settings with defaults for those that operators cannot change. */
+    /**
+     * Returns settings with the two values that operators can configure. All other values are fixed
+     * defaults.
+     */
     public static ReplicationSettings of(Duration grace, Duration initialStateTimeout) {
         return new ReplicationSettings(
                 Duration.ofSeconds(2),

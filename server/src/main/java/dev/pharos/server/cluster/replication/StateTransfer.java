@@ -25,10 +25,11 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Transfer of whole states between nodes, in pieces. The receiver requests each piece after it has
- * the one before. The sender keeps the latest state for each receiver until its last piece is sent.
+ * Transfers the whole state from one node to another, in pieces. The receiver requests one piece
+ * after the other. The sender keeps a copy of the state for each receiver until the last piece is
+ * sent.
  *
- * <p>Limit: about 1 MB for a piece, and {@value #PIECES_MAX} pieces.
+ * <p>A piece has about 1 MB, and a transfer has at most {@value #PIECES_MAX} pieces.
  */
 final class StateTransfer {
     private static final int PIECE_BYTES = 1 << 20;
@@ -41,7 +42,9 @@ final class StateTransfer {
     private final AtomicLong count = new AtomicLong();
     private final ConcurrentMap<NodeId, OutgoingState> outgoingStates = new ConcurrentHashMap<>();
 
-    /** State that is being sent to one node. Entries that are new to the receiver come first. */
+    /**
+     * A state that is being sent to one node. Entries that are new to the receiver are sent first.
+     */
     private record OutgoingState(long number, ReplicaState state, List<WriteId> known) {
         private Piece piece(int from) {
             List<ReplicatedEntry> entries = new ArrayList<>();
@@ -75,7 +78,10 @@ final class StateTransfer {
         this.replicatedState = replicatedState;
     }
 
-    /** Returns a piece for another node. Fails: if the requested state is not kept any more. */
+    /**
+     * Returns a piece of this node's state for another node. Fails if this node no longer has the
+     * copy that the request refers to.
+     */
     CompletionStage<Piece> serve(NodeId from, PieceRequest pieceRequest) {
         if (pieceRequest.copy() == 0) {
             return replicatedState
@@ -99,7 +105,11 @@ final class StateTransfer {
                 || outgoingState.number() != pieceRequest.copy()
                 || pieceRequest.from() < 0) {
             return CompletableFuture.failedStage(
-                    new IllegalStateException("no copy " + pieceRequest.copy() + " for " + from));
+                    new IllegalStateException(
+                            "this node no longer has the state copy "
+                                    + pieceRequest.copy()
+                                    + " that was made for node "
+                                    + from));
         }
         Piece piece = outgoingState.piece(pieceRequest.from());
         if (piece.next().isEmpty()) {
@@ -108,12 +118,15 @@ final class StateTransfer {
         return CompletableFuture.completedStage(piece);
     }
 
-    /** Drops the state kept for a node that is out of reach. */
+    /**
+     * Drops the copy of the state that was kept for a node. Called when that node becomes
+     * unreachable.
+     */
     void drop(NodeId peer) {
         outgoingStates.remove(peer);
     }
 
-    /** Receives the state of another node and merges it. Fails: if it does not arrive. */
+    /** Fetches the state of another node and merges it. Fails if the state does not arrive. */
     CompletionStage<Void> fetch(NodeId peer) {
         return replicatedState
                 .digest()
@@ -133,7 +146,10 @@ final class StateTransfer {
             NodeId peer, PieceRequest pieceRequest, ReceivedState received, int pieces) {
         if (pieces > PIECES_MAX) {
             return CompletableFuture.failedStage(
-                    new IllegalStateException("more than " + PIECES_MAX + " pieces"));
+                    new IllegalStateException(
+                            "the state of the other node is too large: it has more than "
+                                    + PIECES_MAX
+                                    + " pieces"));
         }
         byte[] message =
                 ReplicationMessages.of(

@@ -17,16 +17,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /**
- * Sends this node's writes to all peers in reach. Writes that are made at about the same time share
- * a message.
+ * Sends this node's writes to all reachable peers. Writes that are made at about the same time
+ * share one message.
  *
- * <p>Limit: {@value #WAITING_MAX} queued writes. Further ones are dropped; peers notice the gap and
- * request the whole state.
+ * <p>At most {@value #WAITING_MAX} writes are queued, and further writes are dropped. The peers
+ * then notice the gap and request the whole state.
  */
 final class WriteBroadcaster {
     private static final int WAITING_MAX = 1 << 17;
 
-    /** Some hundred writes: the receiver does nothing else while it applies a message. */
+    /**
+     * The target size of a message, which is a few hundred writes. Messages are kept small because
+     * the receiver does nothing else while it applies a message.
+     */
     private static final int MESSAGE_BYTES = 1 << 16;
 
     private final PeerLink link;
@@ -37,19 +40,22 @@ final class WriteBroadcaster {
     private final AtomicBoolean planned = new AtomicBoolean();
     private volatile List<NodeId> peers = List.of();
 
-    /** {@code refMillis} returns this node's time for instance lists. */
+    /**
+     * Creates the broadcaster. {@code refMillis} returns this node's reference time for instance
+     * lists.
+     */
     WriteBroadcaster(PeerLink link, LongSupplier refMillis, Executor loop) {
         this.link = link;
         this.refMillis = refMillis;
         this.loop = loop;
     }
 
-    /** Sets the receivers. */
+    /** Sets the nodes that receive the writes. */
     void to(Collection<NodeId> nodes) {
         peers = List.copyOf(nodes);
     }
 
-    /** Queues writes. Order: as they were made. */
+    /** Queues writes. They must be added in the order in which they were made. */
     void add(List<Delta> writes) {
         if (peers.isEmpty() || count.get() > WAITING_MAX) {
             return;

@@ -1,7 +1,8 @@
 /**
- * Replication of ephemeral instances between equal nodes, and their snapshot on disk.
+ * Replicates ephemeral instances between nodes without a leader, and saves snapshots of them to
+ * disk.
  *
- * <p>{@code DESIGN.md} beside this file describes the trade-offs.
+ * <p>{@code DESIGN.md} in this folder describes the design and its trade-offs.
  */
 @NullMarked
 package dev.pharos.server.cluster.replication;

@@ -19,17 +19,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Derives findings about the listed nodes from one observation. The reasons why a cluster is not
- * founded, or has no leader, take their remedies from here.
+ * Derives findings about the listed nodes from one observation. The messages that explain why a
+ * cluster is not founded, or has no leader, also take their remedies from this class.
  */
 public record ClusterFindings(ClusterObservation observation) {
-    /** Place of findings about the whole cluster. */
+    /** The place that is named in findings about the whole cluster. */
     public static final String CLUSTER = "cluster";
 
     private static final Duration CLOCK_OFF = Duration.ofSeconds(45);
     private static final Phrase THIS_NODE = new Phrase("this node", "本节点");
 
-    /** Chinese has spaces around an address, but not around its own words. */
+    /**
+     * Puts spaces around an address in Chinese text. The surrounding phrase cannot have these
+     * spaces, because it may get Chinese words instead of an address.
+     */
     private static final Phrase SPACED = new Phrase("{node}", " {node} ");
 
     /** Returns all findings. {@code nowMillis} is the time of this node's wall clock. */
@@ -56,7 +59,10 @@ public record ClusterFindings(ClusterObservation observation) {
         return all;
     }
 
-    /** Returns why the node at an entry is not reached; empty if it is, or has not been tried. */
+    /**
+     * Returns a finding that says why the node at a seed entry is unreachable. The result is empty
+     * if the node is reachable or has not been tried yet.
+     */
     private Optional<Finding> unreached(SeedStatus seed) {
         SeedNode place = seed.seed();
         Phrase reason = seed.problem().phrase();
@@ -77,8 +83,8 @@ public record ClusterFindings(ClusterObservation observation) {
     }
 
     /**
-     * Returns the remedies for those of these nodes that neither a start nor a repair of the
-     * network brings back; empty if there are none.
+     * Returns the remedies for the missing nodes that need more than a restart or a network repair,
+     * such as a node with the wrong secret. The result is empty if there are no such nodes.
      */
     public Optional<Phrase> specialRemedies(List<SeedStatus> missing) {
         List<Phrase> remedies =
@@ -108,7 +114,10 @@ public record ClusterFindings(ClusterObservation observation) {
         return remedies.isEmpty() ? Optional.empty() : Optional.of(Phrase.clauses(remedies));
     }
 
-    /** The cluster with fewer listed nodes counts as the odd one. */
+    /**
+     * Returns the finding for a seed list that mixes two clusters. It blames the cluster that has
+     * fewer listed nodes.
+     */
     private Finding otherCluster(SeedStatus seed) {
         String ours = observation.own().cluster().orElse("");
         String theirs = seed.cluster().orElse("");
@@ -129,7 +138,10 @@ public record ClusterFindings(ClusterObservation observation) {
                         seed.seed().address(), theirs, Phrase.list(withUs), ours);
     }
 
-    /** Returns the finding of an entry that has, or knows, another process with this node's id. */
+    /**
+     * Returns the finding for a second process with this node's id. That process either runs at the
+     * given entry, or is connected to the node at that entry.
+     */
     public Finding copy(SeedStatus seed) {
         NodeId id = observation.self().id();
         return seed.isOf(id)
@@ -137,10 +149,11 @@ public record ClusterFindings(ClusterObservation observation) {
                 : FindingKind.FOLDER_COPIED.at(
                         observation.ownAddress(),
                         id,
-                        new Phrase("one that {node} knows", " {node} 已连接的另一节点").with(seed.seed()));
+                        new Phrase("another node that is connected to {node}", " {node} 已连接的另一节点")
+                                .with(seed.seed()));
     }
 
-    /** Returns the finding of two entries with one node id. */
+    /** Returns a finding if two seed entries lead to the same node id. */
     public Optional<Finding> duplicate(List<SeedStatus> seeds) {
         Map<NodeId, SeedStatus> first = new HashMap<>();
         for (SeedStatus seed : seeds) {
@@ -179,11 +192,14 @@ public record ClusterFindings(ClusterObservation observation) {
         return observation.seedList().dnsName().isPresent();
     }
 
-    /** Without a leader all nodes report that as their trouble, and another finding says why. */
+    /**
+     * Returns a finding if the node reports trouble. There is no such finding while the cluster has
+     * no leader, because all nodes then report trouble and another finding explains the cause.
+     */
     private Optional<Finding> trouble(SeedStatus seed) {
         NodeAddress node = seed.seed().address();
         return seed.report()
-                .filter(_ -> !seed.hasRefusedStore()) // that has a finding of its own
+                .filter(_ -> !seed.hasRefusedStore()) // A refused store has its own finding.
                 .map(NodeReport::trouble)
                 .filter(trouble -> !trouble.equals(NodeTrouble.NONE) && observation.hasLeader())
                 .map(
@@ -193,7 +209,10 @@ public record ClusterFindings(ClusterObservation observation) {
                                         : FindingKind.NODE_IN_TROUBLE.at(node, trouble.text()));
     }
 
-    /** A clock that differs from those of all others, and of at least two, is the wrong one. */
+    /**
+     * Returns findings for clocks that are out of sync. If this node's clock differs from all other
+     * clocks, and there are at least two other clocks, the finding blames this node.
+     */
     private List<Finding> clocks(long nowMillis) {
         Map<NodeAddress, Long> minutesOff = new TreeMap<>();
         int compared = 0;

@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Everything that this node observes of the cluster at one moment.
+ * Everything that this node observes about the cluster at one moment.
  *
  * @param self the handshake that this node sends
  * @param own this node's status report
- * @param seedList its seed list
- * @param seeds the status of each entry in its own seed list and in those of other members
+ * @param seedList this node's seed list
+ * @param seeds the status of each entry in the seed lists of this node and of the other members
  */
 public record ClusterObservation(
         Handshake self, NodeReport own, SeedList seedList, List<SeedStatus> seeds) {
@@ -26,14 +26,17 @@ public record ClusterObservation(
         seeds = List.copyOf(seeds);
     }
 
-    /** Returns the status of the entries in its own seed list only. */
+    /** Returns the status of the entries that are in this node's own seed list. */
     public List<SeedStatus> listedSeeds() {
         return seeds.stream()
                 .filter(seed -> seedList.seeds().find(seed.seed().address()).isPresent())
                 .toList();
     }
 
-    /** Returns the other nodes that have a valid report. A node with two entries counts once. */
+    /**
+     * Returns the other nodes that have a valid report. A node with two seed entries is returned
+     * only once.
+     */
     public List<SeedStatus> reportingOthers() {
         Set<NodeId> seen = new HashSet<>(List.of(self.id()));
         return seeds.stream()
@@ -56,8 +59,8 @@ public record ClusterObservation(
     }
 
     /**
-     * Returns whether this node is missing from its own seed list. False while some entries have
-     * not been tried.
+     * Returns whether this node is missing from its own seed list. Returns false until all entries
+     * have been tried.
      */
     public boolean isUnlisted() {
         List<SeedStatus> listed = listedSeeds();
@@ -65,14 +68,14 @@ public record ClusterObservation(
                 && listed.stream().noneMatch(this::isSelf);
     }
 
-    /** Returns where another process uses this node's id. */
+    /** Returns the seed entry at which another process uses this node's id. */
     public Optional<SeedStatus> findDuplicate() {
         return seeds.stream()
                 .filter(seed -> seed.handshake().filter(self::isCopyOf).isPresent())
                 .findFirst();
     }
 
-    /** Returns where a node was found. */
+    /** Returns the seed entry at which the given node was found. */
     public Optional<SeedStatus> findNode(NodeId node) {
         return seeds.stream().filter(seed -> seed.isOf(node)).findFirst();
     }
@@ -87,7 +90,10 @@ public record ClusterObservation(
         return seeds.stream().filter(this::isSelf).map(seed -> seed.seed().address()).findFirst();
     }
 
-    /** Returns the address under which this node is listed, or else the one that it announces. */
+    /**
+     * Returns the address under which this node is listed. If it is not listed, returns the address
+     * that it announces.
+     */
     public NodeAddress ownAddress() {
         return ownEntry().orElse(self.address());
     }
@@ -97,8 +103,8 @@ public record ClusterObservation(
     }
 
     /**
-     * Returns the nodes that the founding does not wait for, as operators told any node with the
-     * same seed list.
+     * Returns the nodes that operators have excluded from founding the cluster. An exclusion counts
+     * if it was made on any node that has the same seed list.
      */
     public Optional<SeedNodes> excluded() {
         Optional<SeedNodes> all = own.excluded();

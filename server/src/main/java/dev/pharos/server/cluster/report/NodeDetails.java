@@ -6,7 +6,8 @@ import dev.pharos.server.cluster.codec.ByteWriter;
 import java.util.List;
 
 /**
- * The part of a {@link NodeReport} that nodes of release 0.3.0 neither send nor read.
+ * The part of a {@link NodeReport} that was added after release 0.3.0. Older nodes neither send nor
+ * read it.
  *
  * @param isServing whether the node has opened its ports for clients
  * @param grpcUnreached the members whose gRPC port the node cannot reach

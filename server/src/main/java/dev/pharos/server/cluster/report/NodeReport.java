@@ -14,22 +14,23 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Status that each node sends to the others at regular intervals. Facts that never change are in
- * the handshake instead.
+ * The status that each node regularly sends to the other nodes. Facts that never change are in the
+ * handshake instead.
  *
- * @param cluster the cluster that the node belongs to, or waits to be added to
- * @param seeds its seed list
- * @param source the file or setting of its seed list
- * @param empty whether it has never stored durable data
- * @param excluded listed nodes that the founding does not wait for, as an operator decided
- * @param status its Raft status; absent before it takes part
- * @param voters the voting members that it knows
- * @param memory its memory limits; absent in reports of earlier versions, which ignore this field
- * @param level number of its {@link FeatureLevel}; a report without one has the first level
- * @param trouble its trouble; none in reports of earlier versions
- * @param sentAtMillis time of its wall clock; absent before it is sent, and in reports of earlier
- *     versions
- * @param details absent in reports of release 0.3.0 and earlier
+ * @param cluster the cluster that the node belongs to, or is waiting to be added to
+ * @param seeds the node's seed list
+ * @param source the file or setting that the seed list comes from
+ * @param empty whether the node has never stored durable data
+ * @param excluded the listed nodes that an operator has excluded from founding the cluster
+ * @param status the node's Raft status, or empty before it takes part in the Raft group
+ * @param voters the voting members that the node knows
+ * @param memory the node's memory limits. Older releases neither send nor read this field.
+ * @param level the number of the node's {@link FeatureLevel}. A report without this field has the
+ *     first level.
+ * @param trouble the node's trouble. Older releases never report trouble.
+ * @param sentAtMillis the node's wall-clock time when it sent the report. It is empty before the
+ *     report is sent, and in reports of older releases.
+ * @param details further details, which are empty in reports of release 0.3.0 and earlier
  */
 public record NodeReport(
         Optional<String> cluster,
@@ -50,7 +51,7 @@ public record NodeReport(
         voters = List.copyOf(voters);
     }
 
-    /** Creates the report of a node of this version. */
+    /** Creates a report with the feature level of this release, and without trouble or details. */
     public NodeReport(
             Optional<String> cluster,
             SeedNodes seeds,
@@ -165,12 +166,16 @@ public record NodeReport(
         out.int64(memory.naming());
     }
 
-    /** Fails: {@code RuntimeException} if the message is invalid or its version is unknown. */
+    /**
+     * Decodes a report. Throws a {@code RuntimeException} if the message is invalid or its version
+     * is unknown.
+     */
     public static NodeReport decode(byte[] message) {
         ByteReader in = new ByteReader(message);
         int version = in.int32();
         if (version != VERSION) {
-            throw in.broken("a report of version " + version + " (expected: " + VERSION + ")");
+            throw in.broken(
+                    "a report with format version " + version + " (expected: " + VERSION + ")");
         }
         return new NodeReport(
                 in.optional(ByteReader::text),
@@ -187,7 +192,10 @@ public record NodeReport(
                 in.hasMore() ? in.optional(NodeDetails::read) : Optional.empty());
     }
 
-    /** A kind of a later release counts as the worst one. */
+    /**
+     * Reads a node's trouble. An unknown kind from a newer release is treated as the most serious
+     * kind.
+     */
     private static NodeTrouble trouble(ByteReader in) {
         String name = in.text();
         NodeTrouble.Kind kind =

@@ -23,7 +23,9 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Exchanges status reports between nodes, and keeps the latest one of each. Thread: any. */
+/**
+ * Exchanges status reports between nodes, and keeps the latest report of each node. Thread-safe.
+ */
 public final class NodeReports implements PeerLink.MessageHandler {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
     private static final byte[] NOTHING = {};
@@ -39,11 +41,11 @@ public final class NodeReports implements PeerLink.MessageHandler {
     private record ReceivedReport(NodeReport report, long atMillis) {}
 
     /**
-     * Creates an empty collection.
+     * Creates an instance that has no reports yet.
      *
-     * @param portOffset distance from a node's HTTP port to its peer port
+     * @param portOffset the offset from a node's HTTP port to its peer port
      * @param maxAge how long a report is valid
-     * @param changed runs when the report of a node differs from its previous one
+     * @param changed the callback that runs when a node's report differs from its previous report
      */
     public NodeReports(
             NodeRuntime runtime,
@@ -78,8 +80,8 @@ public final class NodeReports implements PeerLink.MessageHandler {
                     changed.run();
                 }
             }
-        } catch (RuntimeException e) { // a peer may send anything
-            LOG.warn("invalid report of node={}: {}", from, e.getMessage());
+        } catch (RuntimeException e) { // Data from a peer can fail to decode in any way.
+            LOG.warn("ignored an invalid report of node={}: {}", from, e.getMessage());
         }
         return CompletableFuture.completedStage(NOTHING);
     }
@@ -114,14 +116,14 @@ public final class NodeReports implements PeerLink.MessageHandler {
                 .map(ReceivedReport::report);
     }
 
-    /** Returns the latest report of each node, however old. */
+    /** Returns the latest report of each node, including expired reports. */
     public Map<NodeId, NodeReport> lastReports() {
         Map<NodeId, NodeReport> all = new TreeMap<>();
         receivedReports.forEach((node, one) -> all.put(node, one.report));
         return all;
     }
 
-    /** Returns the last reported Raft status of each node, however old. */
+    /** Returns the last reported Raft status of each node, even if the report has expired. */
     public Map<NodeId, RaftStatus> raftStatuses() {
         Map<NodeId, RaftStatus> all = new TreeMap<>();
         receivedReports.forEach(

@@ -1,21 +1,27 @@
 package dev.pharos.server.cluster.report;
 
 /**
- * Reason why a node is not fit to lead or to take clients.
+ * The reason why a node should not be the leader or serve clients.
  *
- * @param text for operators; empty if the node is fit
+ * @param text the explanation for operators, which is empty if the node is healthy
  */
 public record NodeTrouble(Kind kind, String text) {
     public static final NodeTrouble NONE = new NodeTrouble(Kind.NONE, "");
 
-    /** The part in trouble. The names are part of the reports between nodes. */
+    /**
+     * The kind of trouble. Do not rename the constants, because their names are sent in reports.
+     */
     public enum Kind {
         NONE,
         /** An operator has drained the node. */
         DRAIN,
-        /** The node refuses writes, but its log works: its database is down, for example. */
+        /**
+         * The node refuses writes although its log works, for example because its database is down.
+         */
         STORE,
-        /** The node cannot keep up with the log, or is no member; it must not lead. */
+        /**
+         * The node cannot keep up with the log, or is not a member. It must not become the leader.
+         */
         LOG
     }
 

@@ -7,14 +7,13 @@ import dev.pharos.server.spi.cluster.SeedNode;
 import java.util.Optional;
 
 /**
- * Status of the node at one entry of a seed list.
+ * The status of the node at one entry of a seed list.
  *
- * @param handshake the last handshake with it; absent if there was none
- * @param reached whether it is connected; false for this node itself
- * @param sinceMillis time of the last change of {@code reached}. Unit: milliseconds of the
- *     monotonic clock
- * @param problem why it cannot be reached
- * @param report its latest status report, while that is valid
+ * @param handshake the last handshake with the node, or empty if there has been no handshake
+ * @param reached whether the node is connected. This is false for the entry of this node itself.
+ * @param sinceMillis when {@code reached} last changed, in milliseconds of the monotonic clock
+ * @param problem the reason why the node is unreachable
+ * @param report the node's latest status report, if it is still valid
  */
 public record SeedStatus(
         SeedNode seed,
@@ -44,7 +43,10 @@ public record SeedStatus(
         return problem.kind() != PeerProblem.Kind.UNTRIED;
     }
 
-    /** Prefers the report, because the handshake may be as old as the connection. */
+    /**
+     * Returns the id of the node's cluster. The report is preferred, because the handshake is only
+     * sent when the connection opens and may be out of date.
+     */
     public Optional<String> cluster() {
         return report.flatMap(NodeReport::cluster).or(() -> handshake.flatMap(Handshake::cluster));
     }

@@ -1,29 +1,41 @@
 package dev.pharos.server.cluster.report;
 
 /**
- * The store of configurations that a member has last used, and how sure it is that this is the
- * cluster's store. A node keeps its mark in its data folder, so that it can restart alone.
+ * Records which configuration store a member used last, and how sure the member is that this is the
+ * cluster's store. A node keeps this mark in its data folder, so that it can restart while the
+ * other members are down.
  *
  * @param address the addresses of the database, or {@link #FOLDER}
  */
 public record StoreMark(Standing standing, String address) {
-    /** The address of the data folder. */
+    /** The address that stands for the data folder. */
     public static final String FOLDER = "";
 
     /** The mark of a node with a new data folder. */
     public static final StoreMark NONE = new StoreMark(Standing.NONE, FOLDER);
 
-    /** The names are stored in the data folder, and sent to other members. */
+    /**
+     * How sure a node is that its store is the cluster's store. Do not rename the constants,
+     * because their names are saved in the data folder and sent to other members.
+     */
     public enum Standing {
         /** The node has not used any store. */
         NONE,
-        /** The node uses the store unchecked, because the other members run release 0.3.0. */
+        /**
+         * The node uses the store without a check, because the other members run release 0.3.0,
+         * which does not report its store.
+         */
         ASSUMED,
         /** The store is the cluster's store. */
         CONFIRMED,
-        /** The cluster is moving into this database, and some members may not have switched. */
+        /**
+         * The cluster is migrating into this database, and some members may not have switched to it
+         * yet.
+         */
         MOVING,
-        /** The node has used the store, until it found that the cluster uses another one. */
+        /**
+         * The node stopped using the store when it found that the cluster uses a different store.
+         */
         REVOKED
     }
 
@@ -45,9 +57,10 @@ public record StoreMark(Standing standing, String address) {
     }
 
     /**
-     * Returns whether the node must copy the configurations of its data folder into the database.
-     * This is true only during a move into the database. After the move, the configurations in the
-     * folder are outdated, and an import would bring removed ones back.
+     * Returns whether the node must copy the configurations from its data folder into the database.
+     * This is true only during a migration into the database. After the migration, the
+     * configurations in the folder are outdated, and an import would bring back removed
+     * configurations.
      */
     public boolean needsImport() {
         return hasUsedFolder() || standing == Standing.MOVING;

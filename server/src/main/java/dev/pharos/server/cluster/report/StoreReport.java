@@ -8,14 +8,15 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Report of a member to the other members about its store of configurations.
+ * A member's report to the other members about its configuration store.
  *
- * @param mark the store that its settings name
- * @param isRefused whether it has found that this is not the cluster's store
- * @param isLive whether its database takes its writes now, so that the position is current
+ * @param mark the store that the member is configured to use
+ * @param isRefused whether the member has found that this store is not the cluster's store
+ * @param isLive whether the member can write to its database now, which means that {@code position}
+ *     is up to date
  */
 public record StoreReport(StoreMark mark, boolean isRefused, Position position, boolean isLive) {
-    /** Returns the same report without the numbers that each publish changes. */
+    /** Returns a copy without the numbers that change whenever a configuration is published. */
     StoreReport withoutCounters() {
         return new StoreReport(mark, isRefused, Position.start(position.databaseId()), isLive);
     }
@@ -46,7 +47,7 @@ public record StoreReport(StoreMark mark, boolean isRefused, Position position, 
                 in.flag());
     }
 
-    /** An unknown standing, sent by a newer release, counts as not confirmed. */
+    /** Parses a standing. An unknown value from a newer release is treated as not confirmed. */
     private static Standing standing(String name) {
         return Stream.of(Standing.values())
                 .filter(one -> one.name().equals(name))

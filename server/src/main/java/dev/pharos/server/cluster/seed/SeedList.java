@@ -8,14 +8,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Seed list, as this node read it last.
+ * The seed list as this node last read it. The seed list names the nodes that should form the
+ * cluster.
  *
- * @param source the file or setting, as shown to people
- * @param dnsName present if the list is a single DNS name; {@code seeds} are then the addresses
- *     that it resolves to
- * @param problem why the current list cannot be read, in which case {@code seeds} are those read
- *     before
- * @param repeated the entries, as they are written, of each node that is listed more than once
+ * @param source the name of the file or setting, for messages
+ * @param dnsName the DNS name, if the list consists of a single DNS name. {@code seeds} then holds
+ *     the addresses that the name resolves to.
+ * @param problem the reason why the list cannot be read now. {@code seeds} then holds the previous
+ *     list.
+ * @param repeated for each node that is listed more than once, its entries as they are written
  */
 public record SeedList(
         SeedNodes seeds,
@@ -23,28 +24,31 @@ public record SeedList(
         Optional<DnsName> dnsName,
         Optional<String> problem,
         List<List<String>> repeated) {
-    /** Creates a list that names each node once. */
+    /** Creates a list without repeated entries. */
     public SeedList(
             SeedNodes seeds, String source, Optional<DnsName> dnsName, Optional<String> problem) {
         this(seeds, source, dnsName, problem, List.of());
     }
 
     /**
-     * DNS name that stands for all nodes.
+     * A DNS name that resolves to the addresses of all nodes.
      *
-     * @param addresses number of addresses that it resolves to now
-     * @param size expected number of nodes; 0 if it is not set
+     * @param addresses the number of addresses that the name resolves to now
+     * @param size the configured number of nodes, or 0 if it is not set
      */
     public record DnsName(String name, int addresses, int size) {
-        /** Returns the number of nodes in the cluster, as far as it can be known. */
+        /**
+         * Returns the expected number of nodes. This is an estimate if the number is not
+         * configured.
+         */
         public int expected() {
             return size > 0 ? size : Math.max(addresses, MIN_DNS_ADDRESSES);
         }
     }
 
     /**
-     * With fewer addresses than this, more are expected to follow, unless the number of nodes is
-     * set.
+     * If the number of nodes is not configured, a DNS name must resolve to at least this many
+     * addresses before a cluster is founded.
      */
     static final int MIN_DNS_ADDRESSES = 3;
 
@@ -52,7 +56,7 @@ public record SeedList(
         return new SeedList(seeds, source, dnsName, Optional.of(problem), repeated);
     }
 
-    /** Returns the finding of the first node that is listed more than once. */
+    /** Returns a finding for the first node that is listed more than once. */
     public Optional<Finding> repetition() {
         return repeated.stream()
                 .findFirst()
@@ -60,14 +64,16 @@ public record SeedList(
     }
 
     /**
-     * Returns whether further nodes may appear under the name, because the number of nodes is not
-     * set.
+     * Returns whether more nodes may still appear under the DNS name. This is the case if the
+     * number of nodes is not configured.
      */
     public boolean mayGrow() {
         return dnsName.filter(one -> one.size == 0).isPresent();
     }
 
-    /** Returns why there are too few nodes to found a cluster; empty if there are enough. */
+    /**
+     * Returns why there are too few nodes to found a cluster, or empty if there are enough nodes.
+     */
     public Optional<String> incompleteReason() {
         if (dnsName.filter(one -> one.addresses < one.expected()).isEmpty()) {
             return Optional.empty();
@@ -84,6 +90,6 @@ public record SeedList(
                         : resolved
                                 + " (expected: "
                                 + MIN_DNS_ADDRESSES
-                                + " or more, as pharos.cluster.size is not set)");
+                                + " or more, because pharos.cluster.size is not set)");
     }
 }

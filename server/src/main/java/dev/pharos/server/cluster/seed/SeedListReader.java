@@ -21,9 +21,10 @@ import java.util.OptionalInt;
 /** Reads the seed list once. Blocks while host names are resolved. */
 public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.Resolver resolver) {
     /**
-     * Returns the list, with its DNS name resolved if it consists of a single one.
+     * Reads the list. If it consists of a single DNS name, the name is resolved to its addresses.
      *
-     * @throws IOException in one line, what is wrong with the list, and where
+     * @throws IOException if the list is invalid. Its one-line message names the problem and its
+     *     location.
      */
     public SeedList read() throws IOException {
         String source =
@@ -54,15 +55,16 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
     }
 
     /**
-     * Returns whether a name is that of this node, in a cluster of one. The node must keep that
-     * name: known by its IP address, it would appear twice once the list names further nodes.
+     * Returns whether the entry is this node's own host name and the cluster size is 1. Such a name
+     * must not be replaced by its IP address. Otherwise the node would appear twice once more nodes
+     * are added to the list.
      */
     private boolean isOnlyThisNode(SeedNode seed) {
         return settings.size() == 1
                 && settings.ownHost().equals(Optional.of(seed.address().host()));
     }
 
-    /** Either all nodes or none must have an address that leads every machine to itself. */
+    /** Fails if the list mixes loopback addresses with other addresses. */
     private void requireUnmixed(SeedNodes seeds, String source) throws FindingException {
         List<SeedNode> here = new ArrayList<>();
         List<SeedNode> others = new ArrayList<>();
@@ -76,8 +78,8 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
     }
 
     /**
-     * Returns whether an address leads every machine to itself. A host name may do so too, and may
-     * then be a second name for a listed node.
+     * Returns whether an entry is a loopback address, or a host name that resolves only to loopback
+     * addresses. Fails if the host name resolves to an address that is also in the list.
      */
     private boolean leadsHere(SeedNode seed, SeedNodes seeds, String source)
             throws FindingException {
@@ -115,8 +117,9 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
         } catch (NoSuchFileException e) {
             throw new IOException(
                     file
-                            + " is missing: it lists the nodes of the cluster, one HOST:PORT per"
-                            + " line (to run a single node: -m standalone)",
+                            + " is missing. Create it and list the nodes of the cluster, one"
+                            + " HOST:PORT per line. To run a single node instead, use -m"
+                            + " standalone",
                     e);
         } catch (IOException e) {
             throw new IOException(file + " cannot be read: " + e.getMessage(), e);
@@ -127,15 +130,16 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
                     file
                             + " line "
                             + damaged.getAsInt()
-                            + ": NUL characters in the line (expected: text; a crash may have"
-                            + " damaged the file, so check that it is complete)");
+                            + ": the line contains NUL characters. A crash may have damaged the"
+                            + " file, so check that it is complete");
         }
         return lines.text();
     }
 
     /**
-     * Reads a list that is a single DNS name. The name may still lack some nodes, and the others
-     * must not found a cluster without them.
+     * Builds the list for a single DNS name. The result records how many addresses were found and
+     * expected, so that the nodes do not found a cluster while some nodes are still missing from
+     * DNS.
      */
     private SeedList named(SeedNode seed, String source) {
         String name = seed.address().host();

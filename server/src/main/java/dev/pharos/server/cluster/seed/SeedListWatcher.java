@@ -14,10 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the seed list at regular intervals. If it cannot be read, that is a finding, and the
- * previous list stays in use. The file itself is never written.
+ * Reads the seed list at regular intervals. If the list cannot be read, a finding is reported and
+ * the previous list stays in use. The file is never written.
  *
- * <p>A list with a single DNS name stands for all addresses that the name resolves to.
+ * <p>A list that consists of a single DNS name stands for all addresses that the name resolves to.
  */
 public final class SeedListWatcher {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
@@ -29,25 +29,28 @@ public final class SeedListWatcher {
     private volatile Optional<Finding> finding = Optional.empty();
     private final RepeatingTimer timer = new RepeatingTimer();
 
-    /** Location of the seed list. */
+    /** Where the seed list comes from. */
     public sealed interface Location {
-        /** A file, which is read again each time. */
+        /** A file, which is read again at each interval. */
         record InFile(Path file) implements Location {}
 
-        /** A setting, which does not change; {@code key} is its name. */
+        /**
+         * A setting, whose value does not change while the node runs. {@code key} is the name of
+         * the setting.
+         */
         record InKey(String key, String text) implements Location {}
     }
 
     /**
-     * Settings of the seed list.
+     * The settings of the seed list.
      *
-     * @param standardPort the port of entries that have none
-     * @param size number of nodes behind a DNS name; 0 if it is not set
+     * @param standardPort the port for entries that do not specify a port
+     * @param size the number of nodes behind a DNS name, or 0 if it is not set
      * @param ownHost the host that this node announces
      */
     public record Settings(
             Location location, int standardPort, int size, Optional<String> ownHost) {
-        /** Settings of a node whose own host is unknown. */
+        /** Creates the settings for a node whose own host is unknown. */
         public Settings(Location location, int standardPort, int size) {
             this(location, standardPort, size, Optional.empty());
         }
@@ -55,7 +58,7 @@ public final class SeedListWatcher {
 
     /** Resolves host names. May block. */
     public interface Resolver {
-        /** Returns the addresses of a name; none if it is unknown. */
+        /** Returns the addresses of a name, or an empty list if the name is unknown. */
         List<String> addresses(String name);
     }
 
@@ -67,26 +70,29 @@ public final class SeedListWatcher {
     }
 
     /**
-     * Reads the list for the first time. Blocks for a moment.
+     * Reads the list for the first time. Blocks briefly.
      *
-     * @throws IOException in one line, what is wrong with the list, and where
+     * @throws IOException if the list is invalid. Its one-line message names the problem and its
+     *     location.
      */
     public static SeedListWatcher open(NodeRuntime runtime, Settings settings, Resolver resolver)
             throws IOException {
         return new SeedListWatcher(runtime, settings, resolver);
     }
 
-    /** Returns the list that was read last. Thread: any. */
+    /** Returns the list that was read last. Thread-safe. */
     public SeedList current() {
         return current;
     }
 
-    /** Returns why the previous list stays in use, if it does. Thread: any. */
+    /**
+     * Returns a finding if the list cannot be read and the previous list is still in use.
+     * Thread-safe.
+     */
     public Optional<Finding> finding() {
         return finding;
     }
 
-    /** Returns the reader of the list. */
     public SeedListReader reader() {
         return reader;
     }
@@ -125,8 +131,8 @@ public final class SeedListWatcher {
     }
 
     /**
-     * Returns why a DNS name resolves to no address, if so. No address is also the answer of a DNS
-     * server that is out of order, for which no node may be removed from the cluster.
+     * Returns a problem text if the DNS name resolves to no address. A broken DNS server gives the
+     * same result, so it must not cause nodes to be removed from the cluster.
      */
     private static Optional<String> unresolved(SeedList seedList) {
         return seedList.dnsName()
@@ -136,7 +142,7 @@ public final class SeedListWatcher {
 
     private static void log(SeedList before, SeedList now) {
         if (!now.seeds().equals(before.seeds())) {
-            LOG.info("list={} source=\"{}\"", now.seeds(), now.source());
+            LOG.info("the seed list has changed: list={} source=\"{}\"", now.seeds(), now.source());
         }
     }
 }

@@ -12,9 +12,10 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Secret that the nodes of a cluster share. Each end of a connection proves that it knows the
- * secret without sending it: it signs what both have said, with a random number that the other end
- * made up. The two signatures differ, so that neither can be sent back.
+ * The secret that the nodes of a cluster share. Each end of a connection proves that it knows the
+ * secret without sending it. To do so, it signs both handshakes together with a random number from
+ * each end. The two ends produce different signatures, so an attacker cannot simply send a
+ * signature back.
  */
 final class ClusterSecret {
     private static final String ALGORITHM = "HmacSHA256";
@@ -27,17 +28,16 @@ final class ClusterSecret {
         this.secret = secret;
     }
 
-    /** Nonces and handshakes of both ends, in the order in which they were sent. */
+    /** The nonces and handshakes of both ends, in the order in which they were sent. */
     record Transcript(String dialling, Handshake dialler, String answering, Handshake answerer) {}
 
-    /** Returns a random number that cannot be foreseen, in hex. */
+    /** Returns an unpredictable random number, in hex. */
     String nonce() {
         byte[] bytes = new byte[NONCE_BYTES];
         random.nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);
     }
 
-    /** Replaces the secret. */
     void replace(String known) {
         secret = Optional.of(known);
     }
@@ -46,7 +46,7 @@ final class ClusterSecret {
         return secret.isPresent();
     }
 
-    /** Returns the signature of one end, in hex; empty without a secret. */
+    /** Returns the signature of one end in hex, or an empty string if no secret is set. */
     String proof(PeerFrame.Kind by, Transcript transcript) {
         Optional<String> now = secret;
         if (now.isEmpty()) {
@@ -63,11 +63,11 @@ final class ClusterSecret {
             mac.init(new SecretKeySpec(now.get().getBytes(UTF_8), ALGORITHM));
             return HexFormat.of().formatHex(mac.doFinal(signed.toBytes()));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has " + ALGORITHM, e);
+            throw new IllegalStateException("this Java runtime does not support " + ALGORITHM, e);
         }
     }
 
-    /** Returns whether the other end knows the same secret, or neither end has one. */
+    /** Returns true if the other end knows the same secret, or if neither end has a secret. */
     boolean accepts(String proof, PeerFrame.Kind by, Transcript transcript) {
         return MessageDigest.isEqual(proof.getBytes(UTF_8), proof(by, transcript).getBytes(UTF_8));
     }

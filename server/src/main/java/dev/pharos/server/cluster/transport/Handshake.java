@@ -7,11 +7,12 @@ import dev.pharos.server.spi.NodeAddress;
 import java.util.Optional;
 
 /**
- * First message on a connection: the node tells who and where it is.
+ * The first message on a connection, with which a node announces its identity and its address.
  *
- * @param boot random number of the process, new at each start
- * @param cluster id of the node's cluster; absent before it belongs to one
- * @param address address at which the node says that it serves HTTP
+ * @param boot a random number that the process chooses at each start
+ * @param cluster the id of the node's cluster, or empty if the node does not belong to a cluster
+ *     yet
+ * @param address the HTTP address that the node announces
  */
 public record Handshake(
         NodeId id,
@@ -20,25 +21,28 @@ public record Handshake(
         NodeAddress address,
         int grpcPort,
         int peerPort) {
-    /** Returns the handshake of the same node as a member of this cluster. */
+    /** Returns a copy of this handshake with the given cluster id. */
     Handshake withCluster(String clusterId) {
         return new Handshake(id, boot, Optional.of(clusterId), address, grpcPort, peerPort);
     }
 
-    /** Returns whether both are from the same process. */
+    /** Returns whether both handshakes come from the same process. */
     public boolean isSameRun(Handshake other) {
         return boot == other.boot && id.equals(other.id);
     }
 
     /**
-     * Returns whether another process uses the same node id, as one has a copy of the other's data
-     * folder.
+     * Returns whether the other handshake comes from a different process with the same node id.
+     * This happens when a data folder was copied.
      */
     public boolean isCopyOf(Handshake other) {
         return boot != other.boot && id.equals(other.id);
     }
 
-    /** Returns whether both nodes belong to clusters, and to different ones. */
+    /**
+     * Returns whether the two nodes belong to different clusters. Returns false if either node has
+     * no cluster.
+     */
     boolean isOfOtherCluster(Handshake other) {
         return cluster.isPresent() && other.cluster.isPresent() && !cluster.equals(other.cluster);
     }

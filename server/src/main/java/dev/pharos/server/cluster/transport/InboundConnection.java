@@ -17,17 +17,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connection that another node has made. It may send messages once it has proved that it belongs
- * here.
+ * A connection that another node has opened to this node. The other node may send messages after it
+ * has authenticated.
  *
- * <p>Thread: the connection's event loop; answers come from any.
+ * <p>Runs on the connection's event loop. Answers may be sent from any thread.
  */
 final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private static final int ANSWERING_MAX = 1 << 12;
 
     /**
-     * Silence after which the connection is closed, in multiples of the setting. The other end
-     * sends pings, so it is gone if not even those arrive.
+     * The connection is closed after it has been silent for this multiple of the configured
+     * timeout. The other node sends regular pings, so a long silence means that it is gone.
      */
     private static final int TIMEOUT_FACTOR = 2;
 
@@ -45,12 +45,14 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     interface Admission {
         Handshake self();
 
-        /** Returns the reason why a node with this handshake is refused; empty if it is not. */
+        /**
+         * Returns the reason why a node with this handshake is refused, or empty if it is accepted.
+         */
         Optional<String> refusal(Handshake handshake, InetSocketAddress remote);
 
         /**
-         * Registers a node that has authenticated itself. Returns the reason why it is refused all
-         * the same; empty if it is not.
+         * Registers a node that has authenticated. Returns empty on success, or the reason why the
+         * node is still refused.
          */
         Optional<String> register(Handshake handshake, InboundConnection connection);
 
@@ -72,7 +74,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         return channel;
     }
 
-    /** Closes the connection. Thread: any. */
+    /** Closes the connection. Thread-safe. */
     void close() {
         var _ = channel.close();
     }
@@ -97,7 +99,9 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         }
     }
 
-    /** Answers a ping; refuses it from a node that has not authenticated itself. */
+    /**
+     * Answers a ping. If the other node has not authenticated, the connection is refused instead.
+     */
     private void handlePing() {
         if (from == null) {
             refuse("PING was sent out of turn");
@@ -116,7 +120,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
             refuse(
                     "this node speaks version "
                             + PeerFrame.VERSION
-                            + " between nodes, not "
+                            + " of the protocol between nodes, not version "
                             + version);
             return;
         }
@@ -151,7 +155,9 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
             return;
         }
         if (!peerContext.secret().accepts(in.text(), PeerFrame.Kind.PROOF, before.transcript())) {
-            refuse("the secret is not that of this cluster (key pharos.cluster.secret)");
+            refuse(
+                    "the secret is not that of this cluster; set the same pharos.cluster.secret on"
+                            + " all nodes");
             return;
         }
         Optional<String> refusal = admission.register(before.handshake(), this);
@@ -172,10 +178,14 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         }
         Optional<PeerLink.MessageHandler> handler = admission.answering(frame.topic);
         if (handler.isEmpty()) {
-            fail(frame, "this node does not answer that yet");
+            fail(frame, "the receiving node does not handle this kind of request yet");
         } else if (answering.incrementAndGet() > ANSWERING_MAX) {
             answering.decrementAndGet();
-            fail(frame, "this node answers " + ANSWERING_MAX + " calls already");
+            fail(
+                    frame,
+                    "the receiving node is busy: it is already answering "
+                            + ANSWERING_MAX
+                            + " requests");
         } else {
             answer(frame, handler.get().answer(node, frame.body));
         }
@@ -223,7 +233,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         long quietNanos = now - heardNanos;
         Duration silence = peerContext.settings().timeout();
         if (from == null && now - connectedNanos >= silence.toNanos()) {
-            refuse("no authentication within " + silence.toMillis() + " ms");
+            refuse("the connecting node did not authenticate within " + silence.toMillis() + " ms");
         } else if (quietNanos > silence.multipliedBy(TIMEOUT_FACTOR).toNanos()) {
             var _ = channel.close();
         } else {
@@ -232,8 +242,8 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     }
 
     /**
-     * Sends a frame even if the send buffer is full: the number of answers is limited by that of
-     * the calls.
+     * Sends a frame even if the send buffer is full. This is safe because the number of open
+     * requests is limited, which also limits the number of answers.
      */
     private void send(PeerFrame frame) {
         var _ = channel.writeAndFlush(frame, channel.voidPromise());

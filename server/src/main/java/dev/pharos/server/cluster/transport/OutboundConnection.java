@@ -12,11 +12,11 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connection that this node has made. It sends its handshake, proves that it knows the secret, and
- * then sends messages.
+ * A connection that this node has opened to another node. It sends this node's handshake, proves
+ * that it knows the secret, and then sends messages.
  *
- * <p>Thread: the connection's event loop, but {@link #send(PeerLink.Topic, byte[])} and {@link
- * #request} from any.
+ * <p>Runs on the connection's event loop. {@link #send(PeerLink.Topic, byte[])} and {@link
+ * #request} may be called from any thread.
  */
 final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private final PeerContext peerContext;
@@ -52,7 +52,8 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     CompletionStage<byte[]> request(PeerLink.Topic topic, byte[] message, Duration timeout) {
         if (!channel.isWritable()) {
-            return PeerConnections.unreachable("the send buffer of its connection is full");
+            return PeerConnections.unreachable(
+                    "the send buffer of the connection to that node is full");
         }
         CompletableFuture<byte[]> reply = new CompletableFuture<>();
         try {
@@ -65,7 +66,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         return reply;
     }
 
-    /** Closes the connection for this reason. Thread: any. */
+    /** Closes the connection, and records the reason. Thread-safe. */
     void close(String reason) {
         channel.eventLoop()
                 .execute(
@@ -111,7 +112,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
                     Kind.OTHER_VERSION,
                     "it speaks version "
                             + version
-                            + " between nodes, and this node "
+                            + " of the protocol between nodes, but this node speaks version "
                             + PeerFrame.VERSION);
             return;
         }
@@ -134,8 +135,9 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     private String secretProblem(boolean isProved) {
         return isProved && !peerContext.secret().isSet()
-                ? "it asks for the secret of its cluster, which this node does not have (pharos"
-                        + " cluster token prints it there, for the settings here)"
+                ? "it asks for the secret of its cluster, which this node does not have. Run pharos"
+                        + " cluster token on that node, and add the printed secret to this node's"
+                        + " settings"
                 : "it does not know the secret of this node's cluster (key"
                         + " pharos.cluster.secret)";
     }

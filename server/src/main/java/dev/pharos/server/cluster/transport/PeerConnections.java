@@ -28,9 +28,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Connections of this node to its peers. Each node connects to each other one, sends its own
- * messages on the connection that it made itself, and receives their answers there. So calls go in
- * one direction only on a connection, and keep their order.
+ * Manages this node's connections to its peers. Each node opens a connection to every other node.
+ * It sends its own messages over the connection that it opened, and receives the answers on the
+ * same connection. So requests travel in only one direction on each connection, and stay in order.
  */
 public final class PeerConnections implements PeerLink, AutoCloseable {
     private static final int THREADS = 2;
@@ -82,27 +82,30 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     }
 
     /**
-     * Listens for peers, and connects to none yet. Blocks for a moment.
+     * Opens the peer port. No outgoing connections are made until targets are set. Blocks briefly.
      *
-     * @param self handshake of this node
-     * @throws IOException with one line that says why the port cannot be opened
+     * @param self the handshake of this node
+     * @throws IOException if the port cannot be opened, with a one-line reason
      */
     public static PeerConnections open(NodeRuntime runtime, PeerSettings settings, Handshake self)
             throws IOException {
         return new PeerConnections(runtime, settings, self);
     }
 
-    /** Returns the measured round trips to peers. */
+    /** Returns the meter with the round-trip times to peers. */
     public PeerMeter meter() {
         return context.meter();
     }
 
-    /** Returns the port on which peers are accepted, also if the system chose it. */
+    /** Returns the actual peer port, even if the operating system chose it. */
     public int port() {
         return listener.port();
     }
 
-    /** Keeps a connection to each of these targets from now on, and to no others. */
+    /**
+     * Keeps a connection to each of these targets from now on, and closes the outgoing connections
+     * to all other nodes.
+     */
     public void setTargets(Collection<PeerTarget> targets) {
         synchronized (connectors) {
             connectors
@@ -111,7 +114,8 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
                             entry -> {
                                 boolean gone = !targets.contains(entry.getKey());
                                 if (gone) {
-                                    entry.getValue().close("it is no longer a target");
+                                    entry.getValue()
+                                            .close("this node no longer needs to connect to it");
                                 }
                                 return gone;
                             });
@@ -135,8 +139,8 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     }
 
     /**
-     * Returns whether something listens at each target. Of several nodes that start together, this
-     * is so at least for the one that opened its port last, as soon as it has tried the others.
+     * Returns whether a process is listening at every target. If several nodes start together, this
+     * becomes true at least on the node that opened its port last, once it has tried all targets.
      */
     public boolean areAllPresent() {
         synchronized (connectors) {
@@ -145,8 +149,9 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     }
 
     /**
-     * Returns whether the nodes that this one has reached belonged to a cluster before. Then it
-     * takes no part in its founding, for which they would have needed a report from here.
+     * Returns whether all nodes that this node has reached already belonged to a cluster at the
+     * first contact. In that case the cluster was founded without this node, because founding it
+     * together would have required a report from this node.
      */
     public boolean hasFoundCluster() {
         synchronized (connectors) {
@@ -158,7 +163,10 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
         }
     }
 
-    /** Returns the nodes that are connected to this one, whether they are targets or not. */
+    /**
+     * Returns the nodes that have opened a connection to this node, including nodes that are not
+     * targets.
+     */
     public List<Handshake> inboundNodes() {
         return listener.inboundNodes();
     }
@@ -168,7 +176,7 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
         statusListeners.add(listener);
     }
 
-    /** Sets the cluster of this node, and closes connections to nodes of another one. */
+    /** Sets the cluster of this node, and closes the connections to nodes of other clusters. */
     public void setCluster(String id) {
         self = self.withCluster(id);
         listener.closeOtherClusters();
@@ -178,7 +186,7 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     }
 
     /**
-     * Sets the secret that all nodes must know from now on. All connections are closed and made
+     * Sets the secret that all nodes must know from now on. All connections are closed and opened
      * again.
      */
     public void setSecret(String known) {
@@ -188,7 +196,9 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
             connectors
                     .values()
                     .forEach(
-                            connector -> connector.closeConnection("its cluster has a secret now"));
+                            connector ->
+                                    connector.closeConnection(
+                                            "this node's cluster now requires a secret"));
         }
     }
 
@@ -229,7 +239,7 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
         }
         if (message.length > MESSAGE_MAX) {
             return unreachable(
-                    "a message of "
+                    "the message is too long to send: "
                             + message.length
                             + " bytes (expected: at most "
                             + MESSAGE_MAX
@@ -243,10 +253,10 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
         reachabilityListeners.add(added);
     }
 
-    /** Closes all connections. Blocks for a moment. */
+    /** Closes all connections. Blocks briefly. */
     @Override
     public void close() {
-        closed = true; // a round of the membership may still set targets
+        closed = true; // A running membership round may still call setTargets.
         setTargets(List.of());
         listener.close();
         loops.shutdownGracefully(0, CLOSING_MAX.toMillis(), TimeUnit.MILLISECONDS)
@@ -257,7 +267,7 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
         return CompletableFuture.failedStage(new UnreachableException(reason));
     }
 
-    /** Returns whether an address is of this machine or of a target. */
+    /** Returns whether the address is a loopback address or belongs to a target. */
     private boolean expects(InetAddress remote) {
         synchronized (connectors) {
             return remote.isLoopbackAddress()
@@ -267,8 +277,8 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     }
 
     /**
-     * Handles a node that has connected to this one, or is gone: if it is a target, there is no use
-     * in waiting before the next attempt.
+     * Called when another node has connected to this node or has disconnected. If that node is a
+     * target, this node tries to connect to it immediately instead of waiting for the next retry.
      */
     private void handleInbound(Handshake handshake) {
         synchronized (connectors) {
@@ -277,7 +287,10 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
         statusListeners.forEach(Runnable::run);
     }
 
-    /** Assigns node ids to connections: the first connection to a node carries its messages. */
+    /**
+     * Maps node ids to outgoing connections. If there are several connections to one node, its
+     * messages use the first connection.
+     */
     private final class ConnectedRoutes implements PeerConnector.PeerRoutes {
         @Override
         public Handshake self() {

@@ -25,16 +25,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a connection to one target: connects, and connects again, after pauses that grow.
+ * Keeps a connection to one target. After a failure it reconnects, with growing pauses between
+ * attempts.
  *
- * <p>Thread: its event loop; {@link #status} from any.
+ * <p>Runs on its event loop. {@link #status} may be called from any thread.
  */
 final class PeerConnector {
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnector.class);
     private static final Duration PAUSE_MIN = Duration.ofMillis(50);
     private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
 
-    /** Pause for an address that leads to this node itself; it may lead elsewhere one day. */
+    /**
+     * The retry pause for an address that leads to this node itself. Retries continue because the
+     * address may later lead to another node.
+     */
     private static final Duration PAUSE_SELF = Duration.ofSeconds(10);
 
     private final PeerTarget target;
@@ -45,7 +49,10 @@ final class PeerConnector {
     private Duration pause = PAUSE_MIN;
     private boolean closed;
 
-    /** Whether the next attempt is without TLS, as the target did not answer the last one in it. */
+    /**
+     * Whether the next attempt uses plain text, because the target did not answer the last attempt
+     * with TLS.
+     */
     private boolean isPlain;
 
     private boolean waiting;
@@ -53,13 +60,13 @@ final class PeerConnector {
     private @Nullable OutboundConnection current;
     private volatile PeerStatus status;
 
-    /** Whether nothing accepted the last connection. */
+    /** Whether the last attempt found nothing listening at the target. */
     private volatile boolean isAbsent;
 
-    /** The target as it was when this node reached it first. */
+    /** The target's handshake from the first successful connection. */
     private volatile Optional<Handshake> firstHandshake = Optional.empty();
 
-    /** Addresses of the target's host name. */
+    /** The addresses that the target's host name resolves to. */
     private volatile List<InetAddress> addresses = List.of();
 
     /** Maps nodes to their open connections. */
@@ -101,24 +108,24 @@ final class PeerConnector {
         return status;
     }
 
-    /** Returns whether nothing listens at the target, as far as known. Thread: any. */
+    /** Returns whether the last attempt found nothing listening at the target. Thread-safe. */
     boolean isAbsent() {
         return isAbsent;
     }
 
-    /** Returns the target as it was when this node reached it first. Thread: any. */
+    /** Returns the target's handshake from the first successful connection. Thread-safe. */
     Optional<Handshake> firstHandshake() {
         return firstHandshake;
     }
 
-    /** Returns whether the target's host has this address. Thread: any. */
+    /** Returns whether the target's host has this address. Thread-safe. */
     boolean hasAddress(InetAddress address) {
         return addresses.contains(address);
     }
 
     /**
-     * Connects at once instead of after the pause, if a node that has just connected may be the
-     * target.
+     * Skips the retry pause and connects immediately, if the node with this handshake appears to be
+     * the target.
      */
     void connectNow(Handshake handshake) {
         boolean known =
@@ -136,7 +143,7 @@ final class PeerConnector {
                 });
     }
 
-    /** Closes a connection to a node of another cluster. */
+    /** Closes the connection if the target belongs to another cluster. */
     void closeIfOtherCluster(Handshake self) {
         if (status.handshake().filter(self::isOfOtherCluster).isPresent()) {
             closeConnection(
@@ -154,7 +161,7 @@ final class PeerConnector {
         closeConnection(reason);
     }
 
-    /** Closes the present connection; the next one follows. Thread: any. */
+    /** Closes the current connection. The connector then reconnects. Thread-safe. */
     void closeConnection(String reason) {
         loop.execute(
                 () -> {
@@ -165,8 +172,8 @@ final class PeerConnector {
     }
 
     /**
-     * Looks up the target's host name before each attempt, as its address may change. The lookup
-     * may block.
+     * Resolves the target's host name and then connects. The name is resolved before each attempt,
+     * because its address may change. The lookup runs as a task, because it may block.
      */
     private void resolve() {
         waiting = false;
@@ -185,7 +192,8 @@ final class PeerConnector {
     private void onLoop(Runnable task) {
         try {
             loop.execute(task);
-        } catch (RejectedExecutionException _) { // all connections are closed by now
+            // The event loop has stopped, so all connections are already closed.
+        } catch (RejectedExecutionException _) {
         }
     }
 
@@ -277,7 +285,7 @@ final class PeerConnector {
         }
         routes.closed(outboundConnection);
         if (status.reached()) {
-            LOG.info("lost at={}: {}", target.socket(), problem);
+            LOG.info("connection to a node lost at={}: {}", target.socket(), problem);
         }
         failed(problem);
     }
@@ -310,7 +318,7 @@ final class PeerConnector {
         }
     }
 
-    /** Returns what is wrong with a connection. */
+    /** Converts a connection failure into a problem description for operators. */
     static PeerProblem describe(Throwable cause) {
         String message = String.valueOf(cause.getMessage());
         if (message.toLowerCase(Locale.ROOT).contains("connection refused")) {

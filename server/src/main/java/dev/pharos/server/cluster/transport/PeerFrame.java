@@ -5,37 +5,42 @@ import dev.pharos.server.cluster.codec.ByteWriter;
 import java.util.function.Consumer;
 
 /**
- * Frame of a connection between nodes: a kind, and for messages also a topic and the number of the
- * call.
+ * A frame on a connection between nodes. Every frame has a kind. Message frames also have a topic
+ * and a call number.
  */
 final class PeerFrame {
-    /** Version of the frames and of their contents; both ends must have the same. */
+    /** The version of the protocol between nodes. Both ends must have the same version. */
     static final int VERSION = 3;
 
-    /** Size of kind, topic and number of the call. */
+    /** The size of a frame's head, which holds the kind, the topic and the call number. */
     static final int HEAD_BYTES = 2 + Long.BYTES;
 
     enum Kind {
-        /** First frame of the connecting node: its handshake and a nonce. */
+        /**
+         * The first frame of the connecting node. It contains that node's handshake and a nonce.
+         */
         HELLO(1),
-        /** Answer of the accepting node: the same, and a proof that it knows the secret. */
+        /**
+         * The answer of the accepting node. It contains that node's handshake, a nonce, and a proof
+         * that it knows the secret.
+         */
         WELCOME(2),
-        /** Proof of the connecting node that it knows the secret. */
+        /** The connecting node's proof that it knows the secret. */
         PROOF(3),
         /** The connecting node may send messages from now on. */
         ACCEPT(4),
-        /** The connection is refused, for the reason in this frame. */
+        /** The connection is refused. The frame contains the reason. */
         REFUSE(5),
         PING(6),
         PONG(7),
-        /** Message without an answer. */
+        /** A message that gets no answer. */
         MESSAGE(8),
-        /** Message whose answer is an {@code ANSWER} or a {@code FAILURE}. */
+        /** A message that is answered with {@code ANSWER} or {@code FAILURE}. */
         REQUEST(9),
         ANSWER(10),
         FAILURE(11);
 
-        /** Number on the wire, which is never reused. */
+        /** The number that represents the kind in a frame. Never reuse a number. */
         final int number;
 
         Kind(int number) {
@@ -67,7 +72,7 @@ final class PeerFrame {
         return new PeerFrame(kind, 0, 0, out.toBytes());
     }
 
-    /** Returns the answer to this frame. */
+    /** Creates the answer to this frame. */
     PeerFrame answered(Kind answer, byte[] content) {
         return new PeerFrame(answer, topic, call, content);
     }

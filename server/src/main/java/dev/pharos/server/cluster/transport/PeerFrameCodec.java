@@ -8,20 +8,23 @@ import io.netty.handler.codec.CorruptedFrameException;
 import java.util.List;
 import java.util.Set;
 
-/** Binary format of frames: length of the rest, head, body. */
+/**
+ * Binary format of frames. A frame consists of its length (without the length field), its head, and
+ * its body.
+ */
 final class PeerFrameCodec extends ByteToMessageCodec<PeerFrame> {
-    /** First four letters of an HTTP response. */
+    /** The first four bytes of an HTTP response. */
     private static final int HTTP = 0x48545450;
 
-    /** First bytes of a TLS record with an alert, and of one in a handshake. */
+    /** The first two bytes of a TLS alert record and of a TLS handshake record. */
     private static final Set<Integer> TLS = Set.of(0x1503, 0x1603);
 
-    /** Largest body that a node may send before it has authenticated itself. */
+    /** The size of the largest body that a node may send before it has authenticated. */
     private static final int UNAUTHENTICATED_MAX = 4 << 10;
 
     private int bodyMax = UNAUTHENTICATED_MAX;
 
-    /** Allows bodies of the full size, as the other node has authenticated itself. */
+    /** Allows bodies of the full size. Call this after the other node has authenticated. */
     void setAuthenticated() {
         bodyMax = PeerLink.MESSAGE_MAX;
     }
@@ -43,14 +46,14 @@ final class PeerFrameCodec extends ByteToMessageCodec<PeerFrame> {
         int length = in.getInt(in.readerIndex());
         if (length == HTTP) {
             throw new CorruptedFrameException(
-                    "that port speaks HTTP, so it is not the port for nodes");
+                    "that port speaks HTTP, so it is not the peer port of a node");
         }
         if (TLS.contains(length >>> 16)) {
             throw new UnexpectedTlsException();
         }
         if (length < PeerFrame.HEAD_BYTES || length > PeerFrame.HEAD_BYTES + bodyMax) {
             throw new CorruptedFrameException(
-                    "a frame of "
+                    "received a frame of "
                             + length
                             + " bytes (expected: "
                             + PeerFrame.HEAD_BYTES
@@ -76,10 +79,13 @@ final class PeerFrameCodec extends ByteToMessageCodec<PeerFrame> {
                 return kind;
             }
         }
-        throw new CorruptedFrameException("a frame of the unknown kind " + number);
+        throw new CorruptedFrameException("received a frame of the unknown kind " + number);
     }
 
-    /** The other side may well be a node, but with other settings. */
+    /**
+     * Thrown when the other side uses TLS and this node does not. The other side is probably a node
+     * with different TLS settings.
+     */
     static final class UnexpectedTlsException extends CorruptedFrameException {
         private static final long serialVersionUID = 1;
 

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Accepts connections of the nodes that belong here, one process for each node id. */
+/**
+ * Accepts connections from the nodes that are allowed in this cluster. Only one process is accepted
+ * for each node id.
+ */
 final class PeerListener implements InboundConnection.Admission {
     private static final Logger LOG = LoggerFactory.getLogger(PeerListener.class);
     private static final int CONNECTIONS_MAX = 256;
@@ -36,10 +39,10 @@ final class PeerListener implements InboundConnection.Admission {
     private final Consumer<Handshake> onHandshake;
     private final PendingHandshakes pending;
 
-    /** All open connections, also those that have not authenticated. */
+    /** All open connections, including connections that have not authenticated. */
     private final Set<InboundConnection> connections = ConcurrentHashMap.newKeySet();
 
-    /** Connections that have authenticated. */
+    /** The connections that have authenticated. */
     private final Set<InboundConnection> authenticated = ConcurrentHashMap.newKeySet();
 
     private final ConcurrentMap<NodeId, AcceptedPeer> acceptedPeers = new ConcurrentHashMap<>();
@@ -51,11 +54,12 @@ final class PeerListener implements InboundConnection.Admission {
     private record AcceptedPeer(Handshake handshake, InboundConnection connection) {}
 
     /**
-     * Creates a listener that accepts no connection yet.
+     * Creates a listener that does not accept connections yet.
      *
-     * @param self returns the present handshake of this node
-     * @param expected whether a node may connect from this address without a secret
-     * @param onHandshake receives the handshake of each node that connects or is gone
+     * @param self the source of this node's current handshake
+     * @param expected the test whether a node may connect from an address without a secret
+     * @param onHandshake the callback that receives the handshake of each node that connects or
+     *     disconnects
      */
     PeerListener(
             PeerContext context,
@@ -121,7 +125,7 @@ final class PeerListener implements InboundConnection.Admission {
         }
     }
 
-    /** Closes all connections. Nodes that belong here connect again. */
+    /** Closes all connections. Nodes that are still allowed will reconnect. */
     void closeConnections() {
         connections.forEach(InboundConnection::close);
     }
@@ -165,42 +169,44 @@ final class PeerListener implements InboundConnection.Admission {
                             + own.address()
                             + " goes by the node id "
                             + own.id()
-                            + " too: one of the two has a copy of the other's data folder";
+                            + " too: one of the two nodes has a copy of the other's data folder";
         } else if (handshake.isOfOtherCluster(own)) {
             reason =
                     "the node at "
                             + own.address()
                             + " belongs to the cluster "
                             + own.cluster().orElseThrow()
-                            + ", and the one at "
+                            + ", but the node at "
                             + handshake.address()
-                            + " to "
+                            + " belongs to the cluster "
                             + handshake.cluster().orElseThrow();
         } else if (!context.secret().isSet() && !expected.test(remote.getAddress())) {
             reason =
                     remote.getAddress().getHostAddress()
                             + " is not in the list of the node at "
                             + own.address()
-                            + "; a secret that all nodes share (key pharos.cluster.secret) lets"
-                            + " others in";
+                            + "; add it to that list, or set the same pharos.cluster.secret on all"
+                            + " nodes";
         }
         if (reason.isEmpty()) {
             return Optional.empty();
         }
         if (refused.size() < LOGGED_REFUSALS_MAX && refused.putIfAbsent(reason, true) == null) {
-            LOG.warn("refused: {}", reason);
+            LOG.warn("connection from another node refused: {}", reason);
         }
         return Optional.of(reason);
     }
 
     /**
-     * Registers a node that has authenticated itself. Of two processes with one node id the first
-     * stays; one that has ended has lost its connection by then.
+     * Registers a node that has authenticated. If two processes have the same node id, the second
+     * process is refused. A restarted node is not affected, because the connection of its old
+     * process is already closed.
      */
     @Override
     public Optional<String> register(Handshake handshake, InboundConnection connection) {
         if (authenticated.size() >= CONNECTIONS_MAX) {
-            return Optional.of(CONNECTIONS_MAX + " nodes are connected already");
+            return Optional.of(
+                    CONNECTIONS_MAX + " nodes are already connected, which is the maximum");
         }
         AcceptedPeer now = new AcceptedPeer(handshake, connection);
         AcceptedPeer accepted =

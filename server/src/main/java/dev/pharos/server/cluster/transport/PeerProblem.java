@@ -4,16 +4,19 @@ import dev.pharos.server.spi.finding.Phrase;
 import java.util.Map;
 
 /**
- * Reason why a target is not reached.
+ * The reason why a target is unreachable.
  *
- * @param text a phrase for operators
+ * @param text the description for operators
  */
 public record PeerProblem(Kind kind, String text) {
     public static final PeerProblem NONE = new PeerProblem(Kind.NONE, "");
     public static final PeerProblem UNTRIED =
             new PeerProblem(Kind.UNTRIED, "it has not been tried yet");
 
-    /** Words by which refusals are told apart. */
+    /**
+     * The phrases that identify the kind of a refusal. Other releases send and match the same
+     * phrases, so refusal messages must keep them.
+     */
     private static final Map<String, Kind> REFUSALS =
             Map.of(
                     "the secret is not that",
@@ -27,11 +30,11 @@ public record PeerProblem(Kind kind, String text) {
                     "is not in the list",
                     Kind.NOT_LISTED);
 
-    /** Kinds that callers tell apart. */
+    /** The kinds of problems that callers handle differently. */
     public enum Kind {
         NONE,
         UNTRIED,
-        /** Nothing listens. */
+        /** No process is listening at the target. */
         REFUSED,
         SILENT,
         UNRESOLVED,
@@ -41,17 +44,23 @@ public record PeerProblem(Kind kind, String text) {
         OTHER_CLUSTER,
         /** Another process has the id of this node. */
         COPIED,
-        /** The target does not expect a node at the address of this one. */
+        /** The target refuses this node because this node's address is not in its seed list. */
         NOT_LISTED,
         FAILED
     }
 
-    /** Returns the problem of an attempt that has failed for a reason without a kind of its own. */
+    /**
+     * Returns a problem of the general kind {@code FAILED}, for failures that have no specific
+     * kind.
+     */
     public static PeerProblem failed(String text) {
         return new PeerProblem(Kind.FAILED, text);
     }
 
-    /** Returns the problem that a refusal describes. Nodes of all releases send only its text. */
+    /**
+     * Returns the problem that a refusal describes. The kind is derived from the text, because
+     * nodes send only the text.
+     */
     static PeerProblem ofRefusal(String text) {
         Kind kind =
                 REFUSALS.entrySet().stream()
@@ -62,7 +71,7 @@ public record PeerProblem(Kind kind, String text) {
         return new PeerProblem(kind, text);
     }
 
-    /** Returns the text in both languages. */
+    /** Returns the text in English and Chinese. */
     public Phrase phrase() {
         return new Phrase(
                 text,

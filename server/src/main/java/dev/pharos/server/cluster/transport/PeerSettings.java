@@ -6,14 +6,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Settings of the connections between nodes.
+ * The settings of the connections between nodes.
  *
- * @param key setting that names the port, for the message when the port cannot be opened
- * @param secret secret of all nodes of the cluster; without one only this machine and the targets'
- *     addresses may connect
- * @param pingInterval interval at which a node is asked whether it is alive
- * @param timeout time without an answer after which a node counts as lost
- * @param tls of connections in both directions; absent: all are in plain text
+ * @param key the name of the port's setting, for the error message if the port cannot be opened
+ * @param secret the secret that all nodes of the cluster share. Without a secret, only loopback
+ *     addresses and the addresses of targets may connect.
+ * @param pingInterval the interval at which each peer is pinged
+ * @param timeout the time without an answer after which a node counts as unreachable
+ * @param tls the TLS setup for incoming and outgoing connections, or empty for plain text
  */
 public record PeerSettings(
         InetSocketAddress bind,
@@ -22,7 +22,7 @@ public record PeerSettings(
         Duration pingInterval,
         Duration timeout,
         Optional<TlsPort> tls) {
-    /** Settings without TLS. */
+    /** Creates settings without TLS. */
     public PeerSettings(
             InetSocketAddress bind,
             String key,

@@ -3,14 +3,14 @@ package dev.pharos.server.cluster.transport;
 import java.util.Optional;
 
 /**
- * Status of a target.
+ * The connection status of a target.
  *
- * @param handshake last handshake of a node there, also of one that refused this node; absent if
- *     there was none
- * @param reached whether messages reach the target now; never true of this process itself
- * @param sinceMillis time of the last change of {@code reached}. Unit: milliseconds of the steady
- *     clock
- * @param problem reason why it is not reached
+ * @param handshake the last handshake from the target, even if it then refused this node. It is
+ *     empty if there has been no handshake.
+ * @param reached whether messages can reach the target now. This is never true if the target is
+ *     this process itself.
+ * @param sinceMillis when {@code reached} last changed, in milliseconds of the steady clock
+ * @param problem the reason why the target is unreachable
  */
 public record PeerStatus(
         PeerTarget target,

@@ -3,10 +3,10 @@ package dev.pharos.server.cluster.transport;
 import dev.pharos.server.spi.NodeAddress;
 
 /**
- * Address at which another node is expected.
+ * An address at which this node expects another node.
  *
- * @param entry address of the node in the seed list
- * @param peerPort port for nodes, on the same host
+ * @param entry the address of the node in the seed list
+ * @param peerPort the node's peer port, on the same host
  */
 public record PeerTarget(NodeAddress entry, int peerPort) {
     NodeAddress socket() {

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Calls over one connection that are not answered yet. */
+/** Tracks the requests on one connection that have not been answered yet. */
 final class PendingCalls {
     private static final int WAITING_MAX = 1 << 12;
 
@@ -35,7 +35,8 @@ final class PendingCalls {
      */
     long begin(CompletableFuture<byte[]> reply, Duration timeout) {
         if (waiting.size() >= WAITING_MAX) {
-            throw new PeerLink.UnreachableException(WAITING_MAX + " calls are not answered yet");
+            throw new PeerLink.UnreachableException(
+                    WAITING_MAX + " requests to that node are still waiting for an answer");
         }
         long call = last.incrementAndGet();
         waiting.put(call, new Call(reply, timeout, runtime.nanos() + timeout.toNanos()));
@@ -45,7 +46,7 @@ final class PendingCalls {
         return call;
     }
 
-    /** Completes a call with its answer or its failure; does nothing if the call has timed out. */
+    /** Completes a call with its answer or its failure. Does nothing if the call has timed out. */
     void answer(PeerFrame frame) {
         @Nullable Call call = waiting.remove(frame.call);
         if (call == null) {
@@ -58,7 +59,7 @@ final class PendingCalls {
         }
     }
 
-    /** Fails the calls whose time is over. */
+    /** Fails the calls that have timed out. */
     void expire() {
         long now = runtime.nanos();
         for (Map.Entry<Long, Call> entry : List.copyOf(waiting.entrySet())) {
@@ -70,7 +71,9 @@ final class PendingCalls {
         }
     }
 
-    /** Fails all calls, as the connection is lost. They may have reached the other node. */
+    /**
+     * Fails all calls because the connection was lost. The other node may still have received them.
+     */
     void end() {
         ended = true;
         for (Long call : List.copyOf(waiting.keySet())) {
@@ -85,7 +88,8 @@ final class PendingCalls {
         try {
             return failure.fields().text();
         } catch (CodecException e) {
-            return "a failure that cannot be read: " + e.getMessage();
+            return "the other node reported a failure, but its message cannot be read: "
+                    + e.getMessage();
         }
     }
 }

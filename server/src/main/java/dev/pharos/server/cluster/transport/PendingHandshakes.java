@@ -8,13 +8,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Connections that have not authenticated yet. Their number is limited, so that they cannot take
- * the places of members. A new one always gets a place, from the oldest one if there is none left:
- * a node that belongs here authenticates itself within a moment, so the oldest is the least likely
- * to. An address first replaces its own connections; after that, those from addresses where no node
- * is expected are replaced.
+ * Tracks the connections that have not authenticated yet. Their number is limited, so that they
+ * cannot crowd out the members.
  *
- * <p>Thread: any.
+ * <p>A new connection is always admitted, and an old connection is closed if the limit is reached.
+ * A real node authenticates almost immediately, so the oldest connection is the least likely to be
+ * a real node. An address that has too many connections loses its own oldest connection. Otherwise,
+ * connections from unexpected addresses are closed first.
+ *
+ * <p>Thread-safe.
  */
 final class PendingHandshakes {
     static final int WAITING_MAX = 64;
@@ -23,12 +25,12 @@ final class PendingHandshakes {
     private final Predicate<InetAddress> expected;
     private final Map<Channel, InetAddress> waiting = new LinkedHashMap<>();
 
-    /** Creates an empty set; {@code expected} says whether a node is expected at an address. */
+    /** Creates an empty set. {@code expected} tests whether a node is expected at an address. */
     PendingHandshakes(Predicate<InetAddress> expected) {
         this.expected = expected;
     }
 
-    /** Adds a connection, which may close another one. */
+    /** Adds a connection. This may close an older connection to make room. */
     void add(Channel channel, InetAddress from) {
         Optional<Channel> replaced = Optional.empty();
         synchronized (waiting) {
@@ -45,7 +47,7 @@ final class PendingHandshakes {
         }
     }
 
-    /** Removes a connection that has authenticated itself, or is closed. */
+    /** Removes a connection that has authenticated or has been closed. */
     void remove(Channel channel) {
         synchronized (waiting) {
             waiting.remove(channel);

@@ -25,17 +25,21 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * File with the bodies of history rows that have successive numbers: {@link HistoryFileHeader},
- * records, and an index once the file is sealed. Index: offset of each record (4 bytes each; 0:
- * removed), number of records (4), magic number (4); big-endian. So a sealed file takes no memory
- * but a bit for each row, and damage to one record is limited to that one.
+ * A file with the bodies of consecutively numbered history rows. It contains a {@link
+ * HistoryFileHeader} and the records. When the file is sealed (closed for appending), an index is
+ * added at its end.
  *
- * <p>Thread: one at a time changes, any reads.
+ * <p>The index has the offset of each record (4 bytes each, 0 for a removed record), the number of
+ * records (4 bytes) and a magic number (4 bytes), all big-endian. Thanks to the index, a sealed
+ * file needs only one bit of memory for each row, and a damaged record does not affect other
+ * records.
+ *
+ * <p>Only one thread at a time may change the file. Any thread may read it.
  */
 final class HistoryBodyFile {
     private static final Pattern NAME = Pattern.compile("history-(\\d{18})");
     private static final String TEMPORARY = ".new";
-    private static final int INDEX_MAGIC = 0x50484249; // PHBI
+    private static final int INDEX_MAGIC = 0x50484249; // "PHBI" in ASCII
     private static final int INDEX_END_BYTES = 2 * Integer.BYTES;
     private static final int RUN_BYTES = 128 << 10;
     private static final int OFFSETS_FIRST = 64;
@@ -43,17 +47,20 @@ final class HistoryBodyFile {
     private final Disk disk;
     private final long first;
 
-    /** Rows that are still wanted, by their distance from the first one. */
+    /** The rows that are still needed. Bit 0 stands for the first row of the file. */
     private final BitSet live = new BitSet();
 
     private long liveBytes;
     private long end;
 
-    /** Present until the file is sealed. */
+    /** The state for appending, or null once the file is sealed. */
     private @Nullable OpenPart open;
 
     private record OpenPart(Disk.OpenFile openFile, IntBuffer offsets, int count) {
-        /** Returns the same part with one more record. Readers of the old one do not see it. */
+        /**
+         * Returns a copy with one more record. Readers that hold the previous object do not see the
+         * new record.
+         */
         OpenPart with(int offset) {
             IntBuffer more = offsets;
             if (count == offsets.capacity()) {
@@ -70,7 +77,7 @@ final class HistoryBodyFile {
         this.open = open;
     }
 
-    /** Creates a file for new records. Its header is written with the first of them. */
+    /** Creates a file for new records. Its header is written together with the first record. */
     static HistoryBodyFile create(Disk disk, long first) throws IOException {
         Disk.OpenFile openFile = disk.open(name(first));
         return new HistoryBodyFile(
@@ -80,7 +87,7 @@ final class HistoryBodyFile {
     /**
      * Opens a sealed file.
      *
-     * @throws IOException if a newer Pharos has written it
+     * @throws IOException if the file was written by a newer release of Pharos
      */
     static HistoryBodyFile sealed(Disk disk, long first) throws IOException {
         Path path = disk.folder().resolve(name(first));
@@ -91,7 +98,8 @@ final class HistoryBodyFile {
     }
 
     /**
-     * Returns the number of the first row in a file of this name; empty if it is not such a file.
+     * Returns the number of the first row, which is part of the file name. The result is empty if
+     * the name is not the name of a history file.
      */
     static OptionalLong first(String name) {
         Matcher matcher = NAME.matcher(name);
@@ -116,17 +124,19 @@ final class HistoryBodyFile {
         return disk.folder().resolve(name());
     }
 
-    /** Returns the number that the next row must have. Only before the file is sealed. */
+    /**
+     * Returns the number that the next row must have. Must not be called after the file is sealed.
+     */
     synchronized long next() {
         return first + openPart().count;
     }
 
-    /** Returns where the last record ends. Unit: bytes. */
+    /** Returns the byte offset at which the last record ends. */
     synchronized long end() {
         return end;
     }
 
-    /** Appends all records or none. They are not synced. */
+    /** Appends either all of the records or none of them. They are not synced to disk. */
     void append(List<HistoryBodyRecord> records) throws IOException {
         OpenPart part = openPart();
         long at = end;
@@ -149,10 +159,10 @@ final class HistoryBodyFile {
         records.forEach(record -> want(record.row()));
     }
 
-    /** Ends the file with its index; it does not change afterwards. */
+    /** Seals the file by appending its index. No records can be appended afterwards. */
     void seal() throws IOException {
         OpenPart part = openPart();
-        part.openFile.truncate(end); // a failed attempt may have left part of an index
+        part.openFile.truncate(end); // A failed attempt may have left a partial index.
         part.openFile.write(index(part.offsets, part.count), end);
         part.openFile.close();
         synchronized (this) {
@@ -172,7 +182,7 @@ final class HistoryBodyFile {
         Files.deleteIfExists(path());
     }
 
-    /** Marks the body of this row as wanted, until {@link #forget}. */
+    /** Marks the body of this row as needed, until {@link #forget} is called. */
     void want(HistoryRow row) {
         int place = place(row.number());
         if (!live.get(place)) {
@@ -193,7 +203,7 @@ final class HistoryBodyFile {
         return !live.isEmpty();
     }
 
-    /** Returns whether more than half of the file is no longer wanted. */
+    /** Returns whether more than half of the file is no longer needed. */
     boolean isSparse() {
         return 2 * liveBytes < end;
     }
@@ -203,7 +213,7 @@ final class HistoryBodyFile {
     }
 
     /**
-     * Returns the body of a row; empty if it is not in this file, or not any more. Thread: any.
+     * Returns the body of a row, or empty if this file does not contain it. Thread-safe.
      *
      * @throws IOException if the record is damaged
      */
@@ -225,8 +235,8 @@ final class HistoryBodyFile {
     }
 
     /**
-     * Returns where the record of a row begins. The channel was opened before, so if the file has
-     * been sealed meanwhile, the index is in it.
+     * Returns the offset of a row's record, or 0 if there is no record. If the file was sealed
+     * after the channel was opened, the channel sees the new index.
      */
     private long offset(long number, FileChannel channel) throws IOException {
         long place = number - first;
@@ -247,12 +257,12 @@ final class HistoryBodyFile {
         if (ending.getInt(Integer.BYTES) != INDEX_MAGIC
                 || count < 0
                 || count > room / Integer.BYTES) {
-            throw new IOException("it does not end with an index");
+            throw new IOException("the index at the end of the file is missing or invalid");
         }
         return count;
     }
 
-    /** Replaces a sealed file by one that has only its wanted records. */
+    /** Rewrites a sealed file so that it contains only the records that are still needed. */
     HistoryBodyFile compact() throws IOException {
         String unborn = name() + TEMPORARY;
         Files.deleteIfExists(disk.folder().resolve(unborn));
@@ -292,7 +302,7 @@ final class HistoryBodyFile {
             }
             openFile.write(index(offsets, count), at);
         }
-        // Only now, because Windows does not replace an open file.
+        // Move only after closing, because Windows cannot replace an open file.
         Files.move(disk.folder().resolve(unborn), path(), ATOMIC_MOVE, REPLACE_EXISTING);
         HistoryBodyFile smaller = new HistoryBodyFile(disk, first, at, null);
         smaller.live.or(live);
@@ -308,7 +318,7 @@ final class HistoryBodyFile {
         }
     }
 
-    /** Returns whether a sealed file still has records that are no longer wanted. */
+    /** Returns whether a sealed file still contains records that are no longer needed. */
     boolean hasForgotten() throws IOException {
         try (FileChannel channel = FileChannel.open(path(), READ)) {
             IntBuffer offsets = offsets(channel);
@@ -318,8 +328,11 @@ final class HistoryBodyFile {
     }
 
     /**
-     * Gives some records of a sealed file other texts. Forgotten records stay, since a snapshot
-     * that is under way may need them; a damaged one that gets a text is dropped.
+     * Replaces the texts of some records in a sealed file. {@code texts} maps row numbers to the
+     * new texts.
+     *
+     * <p>Records that are no longer needed are kept, because a running snapshot may still need
+     * them. A damaged record is dropped if its text should be replaced.
      */
     void replace(Map<Long, String> texts) throws IOException {
         String unborn = name() + TEMPORARY;
@@ -349,7 +362,10 @@ final class HistoryBodyFile {
         }
     }
 
-    /** Returns a record with its new text, if it gets one; empty if it is gone or damaged. */
+    /**
+     * Reads a record, and replaces its text if {@code texts} has a new text for it. The result is
+     * empty if the record is missing or damaged.
+     */
     private Optional<ByteBuffer> copy(
             FileChannel channel, long at, long number, Map<Long, String> texts) throws IOException {
         if (at <= 0 || at > channel.size() - HistoryBodyRecord.FRAME_BYTES) {
@@ -380,8 +396,8 @@ final class HistoryBodyFile {
     }
 
     /**
-     * Returns the last of the wanted records that follow this one closely enough to be copied with
-     * it.
+     * Returns the position of the last record that can be copied in one piece with the record at
+     * {@code place}. All records in that piece are adjacent and still needed.
      */
     private int lastOfRun(IntBuffer offsets, int place) {
         int from = offsets.get(place);
@@ -407,19 +423,21 @@ final class HistoryBodyFile {
     private OpenPart openPart() {
         OpenPart now = open;
         if (now == null) {
-            throw new IllegalStateException(name() + " is sealed");
+            throw new IllegalStateException(name() + " is sealed, so no records can be appended");
         }
         return now;
     }
 
     private static ByteBuffer read(FileChannel channel, long at, int length) throws IOException {
         if (at < 0 || length < 0 || length > channel.size() - at) {
-            throw new IOException("it has no " + length + " bytes at " + at);
+            throw new IOException(
+                    "the file is too short to read " + length + " bytes at offset " + at);
         }
         ByteBuffer bytes = ByteBuffer.allocate(length);
         while (bytes.hasRemaining() && channel.read(bytes, at + bytes.position()) >= 0) {}
         if (bytes.hasRemaining()) {
-            throw new IOException("it ends within " + length + " bytes at " + at);
+            throw new IOException(
+                    "the file ended while reading " + length + " bytes at offset " + at);
         }
         return bytes.flip();
     }

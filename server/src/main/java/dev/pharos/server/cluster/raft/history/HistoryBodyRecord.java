@@ -7,8 +7,9 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Record with the body of one history row: CRC32C of all that follows (4 bytes), length of the body
- * (4), number of the row (8), body; big-endian.
+ * A record with the body of one history row. It consists of a CRC32C of the rest of the record (4
+ * bytes), the length of the body (4 bytes), the row number (8 bytes), and the body. Numbers are
+ * big-endian.
  */
 record HistoryBodyRecord(HistoryRow row, ByteBuffer bytes) {
     static final int FRAME_BYTES = 16;
@@ -30,7 +31,7 @@ record HistoryBodyRecord(HistoryRow row, ByteBuffer bytes) {
         return bytes.limit();
     }
 
-    /** Returns the length of the body, which is in the record's first bytes. */
+    /** Reads the length of the body from the first bytes of a record. */
     static int length(ByteBuffer frame) {
         return frame.getInt(CHECKSUM_BYTES);
     }
@@ -38,11 +39,11 @@ record HistoryBodyRecord(HistoryRow row, ByteBuffer bytes) {
     /**
      * Decodes the body of a complete record.
      *
-     * @throws IOException if the record is damaged, or is that of another row
+     * @throws IOException if the record is damaged, or belongs to another row
      */
     static HistoryRow.Body decode(ByteBuffer record, long number) throws IOException {
         if (record.getInt(0) != checksum(record) || record.getLong(2 * CHECKSUM_BYTES) != number) {
-            throw new IOException("its checksum or row number does not match");
+            throw new IOException("the record's checksum or row number does not match");
         }
         return HistoryBodyCodec.decode(record.slice(FRAME_BYTES, record.limit() - FRAME_BYTES));
     }

@@ -8,13 +8,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Header of a history file: magic number (8 bytes), format version (4), number of the first row
- * (8), CRC32C of these (4); big-endian.
+ * The header of a history file. It consists of a magic number (8 bytes), the format version (4
+ * bytes), the number of the first row (8 bytes), and a CRC32C of these fields (4 bytes). Numbers
+ * are big-endian.
  */
 final class HistoryFileHeader {
     static final int BYTES = 24;
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
-    private static final long MAGIC = 0x5048_4152_4f53_4842L; // PHAROSHB
+    private static final long MAGIC = 0x5048_4152_4f53_4842L; // "PHAROSHB" in ASCII
     private static final int VERSION = 1;
     private static final int VERSION_AT = 8;
     private static final int CHECKSUM_AT = 20;
@@ -26,10 +27,11 @@ final class HistoryFileHeader {
     }
 
     /**
-     * Checks a header. Damage costs single rows, so it is only logged here, and reported for each
-     * row that is read. An unknown format would cost all rows.
+     * Checks a header. A damaged header is only logged, because most rows may still be readable and
+     * each damaged row is reported when it is read. An unknown format version is an error, because
+     * no row could be read.
      *
-     * @throws IOException if a newer Pharos has written the file
+     * @throws IOException if the file was written by a newer release of Pharos
      */
     static void check(Path file, ByteBuffer found, long first) throws IOException {
         int version = found.getInt(VERSION_AT);
@@ -42,7 +44,7 @@ final class HistoryFileHeader {
                             + version
                             + " (expected: "
                             + VERSION
-                            + "; a newer Pharos has written it)");
+                            + "; it was written by a newer release of Pharos)");
         }
     }
 

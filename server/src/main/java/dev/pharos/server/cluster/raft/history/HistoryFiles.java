@@ -29,13 +29,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Earlier versions of configurations, in files that are only appended to, and sealed when they are
- * large or a snapshot is taken.
+ * Stores earlier versions of configurations in append-only files. A file is sealed (closed for
+ * appending) when it is large, or when a snapshot is taken.
  *
- * <p>Nothing here is durable by itself. The log is, until a snapshot is taken; and the snapshot has
- * links to the files sealed at its moment. So this folder is emptied at each start: the snapshot's
- * files are linked into it again, and rows that the log repeats are appended again. No crash can
- * leave too much in it, or too little.
+ * <p>These files are never synced, because they can be rebuilt. Each snapshot has hard links to the
+ * files that were sealed when it was taken, and the log has all later changes. So the folder is
+ * emptied at each start. The snapshot's files are linked into it again, and the log replay appends
+ * the remaining rows. This gives the correct content after any crash.
  */
 public final class HistoryFiles implements ConfigHistoryStore {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
@@ -46,15 +46,17 @@ public final class HistoryFiles implements ConfigHistoryStore {
     private final CountDownLatch closing = new CountDownLatch(1);
     private volatile DiskSpaceListener diskSpace = DiskSpaceListener.NONE;
 
-    /** Files by the number of the first row in each; the last one may still grow. */
+    /** The files, by the number of their first row. Only the last file may still grow. */
     private final TreeMap<Long, HistoryBodyFile> files = new TreeMap<>();
 
     private Optional<HistoryBodyFile> growing = Optional.empty();
 
-    /** Files that a snapshot is about to link, and that must not change until then. */
+    /** The files that a snapshot is about to link. They must not change until they are linked. */
     private List<HistoryBodyFile> sealedFiles = List.of();
 
-    /** Held files that are no longer needed here. */
+    /**
+     * The files that are no longer needed, but cannot be deleted until a snapshot has linked them.
+     */
     private final List<HistoryBodyFile> unwanted = new ArrayList<>();
 
     private HistoryFiles(Disk disk, long fileBytes) {
@@ -63,15 +65,16 @@ public final class HistoryFiles implements ConfigHistoryStore {
     }
 
     /**
-     * Opens a store in this folder, and empties it.
+     * Empties the folder and opens a store in it.
      *
-     * @param fileBytes size from which on a file is sealed
+     * @param fileBytes the size at which a file is sealed
      */
     public static HistoryFiles open(Path folder, long fileBytes) throws IOException {
-        return open(FileDisk.at(folder, Histogram.ofTimes()), fileBytes); // it is never synced
+        // The histogram of sync times stays unused.
+        return open(FileDisk.at(folder, Histogram.ofTimes()), fileBytes);
     }
 
-    /** Opens a store in the folder of this disk, and empties it. */
+    /** Empties the folder of this disk and opens a store in it. */
     public static HistoryFiles open(Disk disk, long fileBytes) throws IOException {
         for (String name : names(disk.folder())) {
             Files.delete(disk.folder().resolve(name));
@@ -79,7 +82,7 @@ public final class HistoryFiles implements ConfigHistoryStore {
         return new HistoryFiles(disk, fileBytes);
     }
 
-    /** Sets the listener that hears when the disk is full, and when it has space again. */
+    /** Sets the listener that is notified when the disk is full, and when it has space again. */
     public void setDiskSpaceListener(DiskSpaceListener listener) {
         diskSpace = listener;
     }
@@ -97,7 +100,8 @@ public final class HistoryFiles implements ConfigHistoryStore {
             }
             forget(change.removed());
         } catch (IOException e) {
-            throw new UncheckedIOException("history cannot be written: " + e.getMessage(), e);
+            throw new UncheckedIOException(
+                    "the configuration history cannot be written: " + e.getMessage(), e);
         }
     }
 
@@ -110,12 +114,14 @@ public final class HistoryFiles implements ConfigHistoryStore {
         if (full.isEmpty()) {
             return;
         }
-        LOG.error("history writes wait for disk space: {}", full.get().getMessage());
+        LOG.error(
+                "the disk is full, so writes to the history are waiting for space: {}",
+                full.get().getMessage());
         diskSpace.diskFull(full.get());
         try {
             while (!closing.await(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
                 if (attempt(write).isEmpty()) {
-                    LOG.info("history has disk space again");
+                    LOG.info("the disk has space again, so writes to the history continue");
                     break;
                 }
             }
@@ -125,7 +131,9 @@ public final class HistoryFiles implements ConfigHistoryStore {
         diskSpace.spaceAvailable();
     }
 
-    /** Returns the failure if the disk is full; empty if the records are written. */
+    /**
+     * Tries a write once. Returns the failure if the disk is full, or empty if the write succeeded.
+     */
     private synchronized Optional<LogException.Full> attempt(Write write) throws IOException {
         try {
             if (closing.getCount() > 0) {
@@ -151,9 +159,9 @@ public final class HistoryFiles implements ConfigHistoryStore {
     }
 
     /**
-     * Removes the bodies of all removed rows from the files. Thread: any; blocks.
+     * Erases the bodies of all removed rows from the files. Thread-safe. Blocks the caller.
      *
-     * @throws IOException also while a snapshot is under way
+     * @throws IOException if a file cannot be rewritten, or if a snapshot is being taken
      */
     public void eraseRemoved() throws IOException {
         List<Long> firsts;
@@ -168,7 +176,8 @@ public final class HistoryFiles implements ConfigHistoryStore {
 
     private synchronized void eraseRemoved(long first) throws IOException {
         if (!sealedFiles.isEmpty()) {
-            throw new IOException("a snapshot is under way");
+            throw new IOException(
+                    "removed history cannot be erased while a snapshot is being taken");
         }
         HistoryBodyFile file = files.get(first);
         if (file != null
@@ -224,7 +233,8 @@ public final class HistoryFiles implements ConfigHistoryStore {
                 sparsest = file.isSparse() && file.isWanted() ? Optional.of(file) : sparsest;
             }
         }
-        // Compacting one file for each change is enough, and keeps the change short.
+        // Compact at most one file per change. That is enough over time, and keeps each change
+        // fast.
         sparsest.filter(file -> !sealedFiles.contains(file)).ifPresent(this::compact);
     }
 
@@ -242,7 +252,7 @@ public final class HistoryFiles implements ConfigHistoryStore {
         try {
             files.replace(file.first(), file.compact());
         } catch (IOException e) {
-            LOG.debug("history file={} stays as large as it is: {}", file.name(), e.toString());
+            LOG.debug("could not compact history file={}: {}", file.name(), e.toString());
         }
     }
 
@@ -253,7 +263,7 @@ public final class HistoryFiles implements ConfigHistoryStore {
             return file.isPresent() ? file.get().read(number) : Optional.empty();
         } catch (IOException | CodecException e) {
             LOG.warn(
-                    "history row={} file={} unreadable: {}",
+                    "cannot read history row={} file={}: {}",
                     number,
                     file.get().path(),
                     e.toString());
@@ -264,7 +274,7 @@ public final class HistoryFiles implements ConfigHistoryStore {
                             + file.get().path()
                             + ": "
                             + e.getMessage(),
-                    "other rows can be read; a backup may have this one");
+                    "other rows are not affected, and a backup may still contain this row");
         }
     }
 
@@ -273,10 +283,10 @@ public final class HistoryFiles implements ConfigHistoryStore {
     }
 
     /**
-     * Seals all bodies saved until now for a snapshot. The files do not change until the snapshot
-     * has linked them.
+     * Seals the current file for a snapshot, and returns all files. They do not change until the
+     * snapshot has linked them.
      *
-     * <p>Order: not during {@link #save}.
+     * <p>Must not be called while {@link #save} is running.
      */
     public synchronized Sealed seal() throws IOException {
         release();
@@ -293,7 +303,7 @@ public final class HistoryFiles implements ConfigHistoryStore {
         unwanted.clear();
     }
 
-    /** Sealed files of one moment. */
+    /** The sealed files that belong to one snapshot. */
     public final class Sealed {
         private final List<HistoryBodyFile> sealed;
 
@@ -302,7 +312,8 @@ public final class HistoryFiles implements ConfigHistoryStore {
         }
 
         /**
-         * Links the files into a folder and releases them; returns their names there. Only once.
+         * Links the files into a folder, allows the store to change them again, and returns their
+         * names. Call this only once.
          */
         public List<String> linkInto(Path folder) throws IOException {
             try {
@@ -317,8 +328,8 @@ public final class HistoryFiles implements ConfigHistoryStore {
     }
 
     /**
-     * Replaces all files by those that a snapshot has linked into this folder, for the bodies of
-     * these rows.
+     * Replaces all files of this store with the history files in a snapshot's folder. {@code rows}
+     * are the history rows whose bodies are still needed.
      */
     public synchronized void adopt(Path folder, List<HistoryRow> rows) throws IOException {
         release();
@@ -340,9 +351,7 @@ public final class HistoryFiles implements ConfigHistoryStore {
         }
     }
 
-    /**
-     * Returns those of the rows whose bodies are missing or damaged in the folder of a snapshot.
-     */
+    /** Returns the rows whose bodies are missing or damaged in a snapshot's folder. */
     public static List<HistoryRow> unreadable(Path folder, List<HistoryRow> rows)
             throws IOException {
         Disk disk = FileDisk.at(folder, Histogram.ofTimes());
@@ -378,16 +387,22 @@ public final class HistoryFiles implements ConfigHistoryStore {
             }
         }
         if (lost > 0) {
-            LOG.warn("history rows={} have no file in the snapshot: their bodies are lost", lost);
+            LOG.warn(
+                    "the snapshot has no file for some history rows, so their contents are lost:"
+                            + " rows={}",
+                    lost);
         }
     }
 
-    /** Gives a file a second name; on a file system without hard links, copies it. */
+    /**
+     * Creates a hard link to a file. Copies the file instead if the file system does not support
+     * hard links.
+     */
     public static void link(Path from, Path to) throws IOException {
         try {
             Files.createLink(to, from);
         } catch (UnsupportedOperationException | IOException e) {
-            LOG.debug("copied: {}", e.toString());
+            LOG.debug("cannot create a hard link, so the file is copied: {}", e.toString());
             Files.copy(from, to);
         }
     }
@@ -410,7 +425,7 @@ public final class HistoryFiles implements ConfigHistoryStore {
         try {
             file.close();
         } catch (IOException e) {
-            LOG.warn("history was not closed: {}", e.toString());
+            LOG.warn("could not close a history file: {}", e.toString());
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Files that store the contents of former versions of configurations. */
+/** Files that store the contents of earlier versions of configurations. */
 @NullMarked
 package dev.pharos.server.cluster.raft.history;
 

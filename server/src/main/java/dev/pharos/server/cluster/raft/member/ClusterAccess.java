@@ -5,8 +5,8 @@ import dev.pharos.server.spi.cluster.PeerLink;
 import java.util.function.Supplier;
 
 /**
- * Access to the other nodes.
+ * Gives the log access to the other nodes of the cluster.
  *
- * @param noLeader returns the reason why there is no leader, while there is none
+ * @param noLeader the source of the explanation why there is currently no leader
  */
 public record ClusterAccess(PeerLink link, Supplier<NoLeaderReason> noLeader) {}

@@ -11,25 +11,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adapts the election timeout to what the member sees. Pre-vote still asks whether the other
- * members miss the leader too, so a leader that they hear stays.
+ * Adjusts the election timeout in two situations.
  *
  * <ul>
- *   <li>It is shorter when the connection to the leader breaks, as it does at once when the
- *       leader's process ends.
- *   <li>It is longer after a leader in reach was missed repeatedly, as on a machine that is too
- *       busy for heartbeats in time: there one election would follow another.
+ *   <li>The timeout gets shorter when the connection to the leader breaks. This happens immediately
+ *       when the leader's process ends.
+ *   <li>The timeout gets longer when heartbeats of a reachable leader are repeatedly late, as on an
+ *       overloaded machine. Otherwise one election would follow another.
  * </ul>
+ *
+ * <p>A short timeout cannot remove a healthy leader, because the pre-vote fails while the other
+ * members still hear that leader.
  */
 public final class ElectionTimeout implements PeerLink.ReachabilityListener {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
 
-    /** Divisor of the timeout without a connection; two heartbeats still come within the result. */
+    /**
+     * The timeout is divided by this number when the connection to the leader breaks. The result is
+     * still long enough for two heartbeats.
+     */
     private static final int BROKEN_DIVISOR = 5;
 
     private static final int BUSY_FACTOR_MAX = 4;
 
-    /** Time without a missed leader after which the timeout is halved again. */
+    /** An increased timeout is halved again after this much time without late heartbeats. */
     static final Duration CALM = Duration.ofMinutes(1);
 
     private final NodeRuntime runtime;
@@ -40,7 +45,7 @@ public final class ElectionTimeout implements PeerLink.ReachabilityListener {
     private int busyFactor = 1;
     private @Nullable Long missedMillis;
 
-    /** {@code target} sets the timeout; may block. */
+    /** Creates the adjuster. {@code target} applies a new timeout, and may block. */
     public ElectionTimeout(
             NodeRuntime runtime,
             LeaderTracker leaderTracker,
@@ -52,14 +57,19 @@ public final class ElectionTimeout implements PeerLink.ReachabilityListener {
         this.target = target;
     }
 
-    /** Called when a leader in reach was not heard in time, or did not hear a majority. */
+    /**
+     * Called when the heartbeats of a reachable leader were late, or when this node as the leader
+     * got no timely answer from a majority.
+     */
     public synchronized void onMissedLeader() {
         long now = runtime.steadyMillis();
         if (missedMillis != null
                 && now - missedMillis < CALM.toMillis()
                 && busyFactor < BUSY_FACTOR_MAX) {
             busyFactor *= 2;
-            LOG.info("heartbeats are late: election timeout={}", usual.multipliedBy(busyFactor));
+            LOG.info(
+                    "heartbeats are late, so this node increases its election timeout={}",
+                    usual.multipliedBy(busyFactor));
             setTimeout();
         }
         missedMillis = now;
@@ -83,13 +93,13 @@ public final class ElectionTimeout implements PeerLink.ReachabilityListener {
         }
         lost = reached ? null : now.get();
         if (!reached) {
-            LOG.info("connection to the leader lost leader={}", peer);
+            LOG.info("lost the connection to the leader: leader={}", peer);
             runtime.after(usual, runtime.tasks(), () -> restoreTimeout(now.get()));
         }
         updateTimeout();
     }
 
-    /** Called when the leader has changed, or there is none any more. */
+    /** Called when the leader has changed, or when there is no longer a leader. */
     public void onLeaderChange() {
         LeaderTerm before = lost;
         if (before != null
@@ -99,8 +109,8 @@ public final class ElectionTimeout implements PeerLink.ReachabilityListener {
     }
 
     /**
-     * Returns to the usual timeout: the leader is in reach again, there is another one, or the
-     * usual time has passed.
+     * Restores the normal timeout after a lost connection. This happens when a new leader is
+     * elected, or when the normal timeout has passed.
      */
     private void restoreTimeout(LeaderTerm before) {
         if (before.equals(lost)) {
@@ -113,7 +123,10 @@ public final class ElectionTimeout implements PeerLink.ReachabilityListener {
         runtime.tasks().execute(this::setTimeout);
     }
 
-    /** Synchronized, so that the last call sets what holds in the end. */
+    /**
+     * Applies the current timeout. The method is synchronized so that an older value cannot
+     * overwrite a newer value.
+     */
     private synchronized void setTimeout() {
         Duration busy = usual.multipliedBy(busyFactor);
         target.accept(lost == null ? busy : busy.dividedBy(BROKEN_DIVISOR));

@@ -2,5 +2,5 @@ package dev.pharos.server.cluster.raft.member;
 
 import dev.pharos.core.model.NodeId;
 
-/** Leading node and its term. */
+/** A leader and the term in which it leads. */
 public record LeaderTerm(NodeId id, long term) {}

@@ -12,8 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leader, term and members of the group, as the library reports them, and whether this node reaches
- * the leader. Thread: changed by one thread of the library, read by any.
+ * Tracks the leader, the term and the members of the group, as the Raft library reports them. It
+ * also knows whether the leader is reachable.
+ *
+ * <p>One thread of the library makes all changes. Any thread may read.
  */
 public final class LeaderTracker {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
@@ -30,7 +32,7 @@ public final class LeaderTracker {
     private volatile List<NodeId> members = List.of();
     private volatile CompletableFuture<Void> nextLeader = new CompletableFuture<>();
 
-    /** {@code cluster}: absent if this node runs alone. */
+    /** Creates the tracker. {@code cluster} is empty on a standalone node. */
     public LeaderTracker(NodeRuntime runtime, NodeId self, Optional<ClusterAccess> cluster) {
         this.runtime = runtime;
         this.self = self;
@@ -43,16 +45,15 @@ public final class LeaderTracker {
     }
 
     /**
-     * Returns the leader, unless it is of an earlier term. The library reports its end on the
-     * thread that applies entries, which may wait for the disk.
+     * Returns the leader, unless it is from a term before {@code term}. The tracked leader can be
+     * stale, because the library reports the end of a leadership on the apply thread, which may be
+     * waiting for the disk.
      */
     public Optional<LeaderTerm> leaderIn(long term) {
         return leader().filter(now -> now.term() >= term);
     }
 
-    /**
-     * Returns the leader that accepts entries now; empty if there is none, or it is out of reach.
-     */
+    /** Returns the leader that can accept entries now, or empty if there is no reachable leader. */
     public Optional<LeaderTerm> reachableLeader() {
         return leader().filter(now -> now.id().equals(self) || reaches(now.id()));
     }
@@ -61,14 +62,14 @@ public final class LeaderTracker {
         return cluster.filter(all -> all.link().reaches(other)).isPresent();
     }
 
-    /**
-     * Returns the reason why no leader accepts entries, and how long each command is held for one.
-     */
+    /** Returns why no leader accepts entries, and how long a command should wait for a leader. */
     public NoLeaderReason noLeader() {
         return cluster.map(all -> all.noLeader().get()).orElse(NoLeaderReason.STANDALONE);
     }
 
-    /** Returns whether this node runs alone, so that no other one can ever lead. */
+    /**
+     * Returns whether this node runs standalone, in which case no other node can become the leader.
+     */
     public boolean isStandalone() {
         return cluster.isEmpty();
     }
@@ -82,14 +83,14 @@ public final class LeaderTracker {
     }
 
     /**
-     * Returns when this node last led; now, if it leads. Unit: milliseconds of {@link
-     * NodeRuntime#steadyMillis}.
+     * Returns when this node was last the leader, or the current time if it is the leader now. The
+     * time is from {@link NodeRuntime#steadyMillis}.
      */
     public long lastLedMillis() {
         return leads ? runtime.steadyMillis() : lastLedMillis;
     }
 
-    /** Returns a future that completes when another node leads. */
+    /** Returns a future that completes when another node is the leader. */
     public CompletableFuture<Void> nextLeader() {
         CompletableFuture<Void> done = new CompletableFuture<>();
         nextLeader = done;
@@ -104,19 +105,20 @@ public final class LeaderTracker {
         changeListeners.add(run);
     }
 
-    /** Runs {@code run} as a task each time that this node stops leading. */
+    /** Runs {@code run} as a task whenever this node stops being the leader. */
     public void onEnd(Runnable run) {
         leadershipEndListeners.add(run);
     }
 
     /**
-     * Runs {@code run} as a task each time that a leader which is in reach was not heard in time.
+     * Runs {@code run} as a task whenever a leadership ends by timeout although the leader is
+     * reachable.
      */
     public void onMissed(Runnable run) {
         missListeners.add(run);
     }
 
-    /** Called before the end of a leadership that a timeout causes. */
+    /** Called when a timeout ends a leadership, before the leader is cleared. */
     public void timedOut() {
         if (reachableLeader().isPresent()) {
             missListeners.forEach(runtime.tasks()::execute);
@@ -128,14 +130,14 @@ public final class LeaderTracker {
     }
 
     public void becomeLeader(long term) {
-        LOG.info("leading term={}", term);
+        LOG.info("this node is now leading term={}", term);
         leads = true;
         leader = new LeaderTerm(self, term);
         changed();
     }
 
     public void follows(NodeId other, long term) {
-        LOG.info("following leader={} term={}", other, term);
+        LOG.info("this node is now following leader={} term={}", other, term);
         leads = false;
         leader = new LeaderTerm(other, term);
         nextLeader.complete(null);
@@ -143,8 +145,8 @@ public final class LeaderTracker {
     }
 
     /**
-     * Ends this node's leadership. Also called if the library had made it leader, and {@link
-     * #becomeLeader} was not called yet.
+     * Ends this node's leadership. This can be called without an earlier {@link #becomeLeader}, if
+     * the node loses its leadership right after the election.
      */
     public void stepDown(String reason) {
         clearLeader(reason);
@@ -155,7 +157,7 @@ public final class LeaderTracker {
         LeaderTerm last = leader;
         if (last != null) {
             LOG.info(
-                    "{} leader={} term={} reason=\"{}\"",
+                    "this node is {} leader={} term={} reason=\"{}\"",
                     leads ? "no longer leading" : "no longer following",
                     last.id(),
                     last.term(),
@@ -169,7 +171,7 @@ public final class LeaderTracker {
         changed();
     }
 
-    /** Returns the voting members; empty until the library has reported them. */
+    /** Returns the voting members. The list is empty until the library has reported them. */
     public List<NodeId> members() {
         return members;
     }

@@ -36,25 +36,28 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Member of the Raft group that orders durable commands. In a group of one it elects itself at
- * once.
+ * This node's member of the Raft group that orders durable commands. If it is the only member, it
+ * elects itself immediately.
  */
 public final class RaftMember implements AutoCloseable {
     private static final String GROUP = "pharos";
 
     /**
-     * System property that makes the protobuf runtime accept the library's messages, which were
-     * generated for an older one.
+     * The system property that makes the protobuf runtime accept the library's message classes,
+     * which were generated for an older protobuf version.
      */
     private static final String OLD_MESSAGES = "com.google.protobuf.use_unsafe_pre22_gencode";
 
     private static final int PROPOSALS_MAX = 1 << 10;
     private static final int SENDERS = 2;
 
-    /** Number of election timeouts after which a message counts as lost, and is sent again. */
+    /** The number of election timeouts after which a message counts as lost and is sent again. */
     private static final long TIMEOUT_FACTOR = 4;
 
-    /** Heartbeats of a leader in an election timeout, as the library has it. */
+    /**
+     * The number of heartbeats that a leader sends per election timeout. This is the library's
+     * default.
+     */
     public static final int HEARTBEATS = 10;
 
     private static final int ANSWERERS = 4;
@@ -66,12 +69,13 @@ public final class RaftMember implements AutoCloseable {
     private final RaftMemberSettings settings;
 
     /**
-     * Components of a member besides its settings.
+     * The components that a member uses.
      *
-     * @param machine applies committed entries, on one thread
-     * @param replay applies again what this member had served before it stopped, whoever leads
-     * @param storage storage of the log, not opened yet
-     * @param disk folder of the votes
+     * @param machine the state machine, which applies committed entries on one thread
+     * @param replay the task that replays the entries that this member had served before it
+     *     stopped. It needs no leader.
+     * @param storage the log storage, which is not opened yet
+     * @param disk the folder that contains the vote file
      */
     public record Dependencies(
             StateMachine machine,
@@ -91,7 +95,7 @@ public final class RaftMember implements AutoCloseable {
     /**
      * Starts a member. Blocks while the log is opened.
      *
-     * @throws IOException with one line that says what is wrong with the folder
+     * @throws IOException if the Raft folder cannot be used, with a one-line reason
      */
     public static RaftMember start(RaftMemberSettings settings, Dependencies dependencies)
             throws IOException {
@@ -113,11 +117,11 @@ public final class RaftMember implements AutoCloseable {
         RaftMember member = new RaftMember(node, raftStorageFactory, settings);
         try {
             member.init(options);
-            if (member.voters().size() > 1) { // a group of one has committed its whole log
+            if (member.voters().size() > 1) { // A single member commits its whole log by itself.
                 dependencies.replay().run();
             }
             dependencies.transport().serve(member.node, votes);
-            // Elections begin only now: a leader would apply entries while they are replayed.
+            // Allow elections only now. Otherwise a leader could apply entries during the replay.
             member.expectLeader(settings.electionTimeout());
             return member;
         } catch (IOException e) {
@@ -127,13 +131,13 @@ public final class RaftMember implements AutoCloseable {
     }
 
     /**
-     * Opens the library's node. Refusals of a folder by our own storage pass through the library
-     * unchanged.
+     * Initializes the library's node. If our storage rejects the folder, its exception passes
+     * through the library and is rethrown here.
      *
-     * <p>A group of one elects itself in here. If the machine stands still meanwhile, the library's
-     * timers elect the node a second time or make it step down in the middle of that, which is an
-     * illegal state and ends the start. So until it is done, {@link RaftRpcClient} holds the timer
-     * of elections back, and that of votes repeats the election.
+     * <p>A one-member group elects itself during this call. If the machine pauses at that moment,
+     * the library's timers could start a second election or make the node step down, and the start
+     * would fail with an illegal state. So during this call, {@link RaftRpcClient} disables the
+     * election timeout, and a vote timeout repeats the election instead of stepping down.
      */
     private void init(RaftRpcClient.MemberOptions options) throws IOException {
 
@@ -141,9 +145,9 @@ public final class RaftMember implements AutoCloseable {
         try {
             if (!node.init(options)) {
                 throw new IOException(
-                        "the Raft library refuses the files beside "
+                        "the Raft library cannot open the files next to "
                                 + options.getRaftMetaUri()
-                                + ", and alipay-jraft.log says why. "
+                                + "; see alipay-jraft.log for the cause. "
                                 + LogException.REMEDY);
             }
         } catch (UncheckedIOException e) {
@@ -154,13 +158,13 @@ public final class RaftMember implements AutoCloseable {
     }
 
     /**
-     * Proposes an entry to the group. {@code done} receives the outcome; it is an error if this
-     * member does not lead in that term.
+     * Proposes an entry to the group. {@code done} receives the outcome, which is an error if this
+     * member is not the leader of that term.
      */
     public void propose(ByteBuffer entry, long term, Closure done) {
         try {
             node.apply(new Task(entry, done, term));
-        } catch (IllegalStateException _) { // the node is stopping, and has told the closure
+        } catch (IllegalStateException _) { // The node is stopping, and has already called done.
         }
     }
 
@@ -169,7 +173,10 @@ public final class RaftMember implements AutoCloseable {
         return node.progress().voters();
     }
 
-    /** Returns members and indexes without waiting for a disk that hangs. */
+    /**
+     * Returns the members and the log indexes. It does not wait for a hanging disk, so the result
+     * may be stale.
+     */
     public LibraryNode.Progress lastProgress() {
         return node.lastProgress();
     }
@@ -180,13 +187,13 @@ public final class RaftMember implements AutoCloseable {
     }
 
     /**
-     * Returns the index of the last entry that was handed over as committed; 0 while this member
-     * stops. Blocks.
+     * Returns the index of the last committed entry that was passed to the state machine, or 0
+     * while this member is stopping. Blocks.
      */
     public long committed() {
         try {
             return node.getLastCommittedIndex();
-        } catch (IllegalStateException _) { // thrown by the library when it is stopping
+        } catch (IllegalStateException _) { // The library throws this while it is stopping.
             return 0;
         }
     }
@@ -196,29 +203,33 @@ public final class RaftMember implements AutoCloseable {
         return node.isLeader(false);
     }
 
-    /** Returns the member that this one has voted for in its term; empty if for none. */
+    /**
+     * Returns the member that this member has voted for in the current term, or empty if it has not
+     * voted.
+     */
     public Optional<String> votedFor() {
         PeerId vote = raftStorageFactory.votes().getVotedFor();
         return vote.isEmpty() ? Optional.empty() : Optional.of(vote.getIp());
     }
 
     /**
-     * Makes this member's vote durable if it is not yet; returns false if there is no disk space
-     * for it. Blocks.
+     * Writes this member's vote to disk if it has not been saved yet. Returns false if the disk is
+     * full. Blocks.
      */
     public boolean flushVote() {
         try {
             raftStorageFactory.votes().flush();
             return true;
-        } catch (IOException _) { // the owner of the votes has been notified
+        } catch (IOException _) { // VoteStorage has already notified its listener.
             return false;
         }
     }
 
     /**
-     * Sets how long a leader may be silent from now on before this member asks for votes. The
-     * random delay shrinks with that time. The interval of its own heartbeats does not grow, as
-     * others may have a shorter timeout. Blocks.
+     * Sets the election timeout, which is how long this member waits for a silent leader before it
+     * asks for votes. A shorter timeout also shortens the random election delay. A longer timeout
+     * does not slow down this member's own heartbeats, because other members may have a shorter
+     * timeout. Blocks.
      */
     public void expectLeader(Duration within) {
         Duration usual = settings.electionTimeout();
@@ -234,7 +245,7 @@ public final class RaftMember implements AutoCloseable {
         node.resetElectionTimeoutMs(Math.toIntExact(within.toMillis()));
     }
 
-    /** Starts an election at once, unless this member leads. Blocks. */
+    /** Starts an election immediately, unless this member is the leader. Blocks. */
     public void startElection() {
         String self = node.getNodeId().getPeerId().toString();
         TimeoutNowRequest request =
@@ -251,9 +262,10 @@ public final class RaftMember implements AutoCloseable {
     }
 
     /**
-     * Tells {@code done} when this member has been handed all entries committed before the call, or
-     * that this cannot be found out; in some cases it is never called. The library's own time limit
-     * is not used: the timer behind it wakes up a thousand times a second from its first use on.
+     * Calls {@code done} when all entries committed before this call have been passed to the state
+     * machine, or with an error if that cannot be confirmed. In some cases {@code done} is never
+     * called, so the caller needs its own timeout. The library's timeout is not used, because its
+     * timer wakes up a thousand times a second once it is started.
      */
     public void readIndex(Closure done) {
         try {
@@ -265,23 +277,26 @@ public final class RaftMember implements AutoCloseable {
                             done.run(status);
                         }
                     });
-        } catch (IllegalStateException _) { // thrown by the library when it is stopping
+        } catch (IllegalStateException _) { // The library throws this while it is stopping.
         }
     }
 
-    /** Gives a node a vote once it has caught up; {@code done} receives the outcome. Blocks. */
+    /**
+     * Adds a node, and makes it a voter once it has caught up. {@code done} receives the outcome.
+     * Blocks.
+     */
     public void add(String id, Closure done) {
         change(done, () -> node.addPeer(peer(id), done));
     }
 
-    /** Takes away a member's vote; {@code done} receives the outcome. Blocks. */
+    /** Removes a member from the voters. {@code done} receives the outcome. Blocks. */
     public void remove(String id, Closure done) {
         change(done, () -> node.removePeer(peer(id), done));
     }
 
     /**
-     * Gives the vote of a member to a node once that has caught up; {@code done} receives the
-     * outcome. Blocks.
+     * Replaces the voter {@code old} with the node {@code id}, once that node has caught up. {@code
+     * done} receives the outcome. Blocks.
      */
     public void replace(String old, String id, Closure done) {
         Configuration next = new Configuration();
@@ -291,8 +306,8 @@ public final class RaftMember implements AutoCloseable {
     }
 
     /**
-     * Starts a change of members. The library throws if the change is asked for twice, or during
-     * another one.
+     * Starts a membership change. The library throws if the same change is requested twice or
+     * another change is running. Such an exception is passed to {@code done} as an error status.
      */
     private static void change(Closure done, Runnable change) {
         try {
@@ -303,14 +318,17 @@ public final class RaftMember implements AutoCloseable {
     }
 
     /**
-     * Begins to transfer leadership to another member; returns false if there is none that could
-     * lead.
+     * Starts to transfer the leadership to any other member. Returns false if no member can take
+     * over.
      */
     public boolean transferLeadership() {
         return voters().size() > 1 && node.transferLeadershipTo(PeerId.ANY_PEER).isOk();
     }
 
-    /** Starts to transfer leadership to a member; returns false if it cannot lead now. */
+    /**
+     * Starts to transfer the leadership to the given member. Returns false if that member cannot
+     * take over now.
+     */
     public boolean transferLeadership(String id) {
         return voters().contains(id) && node.transferLeadershipTo(peer(id)).isOk();
     }
@@ -322,7 +340,7 @@ public final class RaftMember implements AutoCloseable {
     /**
      * Opens the newest snapshot.
      *
-     * @throws IOException if there is none
+     * @throws IOException if there is no snapshot
      */
     public SnapshotFiles newestSnapshot() throws IOException {
         return SnapshotFiles.of(raftStorageFactory.newestSnapshot());
@@ -340,22 +358,22 @@ public final class RaftMember implements AutoCloseable {
         NodeManager.getInstance().removeAddress(node.getNodeId().getPeerId().getEndpoint());
     }
 
-    /** Prepares the Raft library. Order: before its first use. */
+    /** Prepares the Raft library. Call this before the library is first used. */
     public static void prepareLibrary() {
         System.setProperty(OLD_MESSAGES, "true");
     }
 
     /**
-     * Returns the library's name of a member. The name is the node id; the port, which the library
-     * wants too, means nothing.
+     * Returns the library's id for a member. Its host is the node id. The library also requires a
+     * port, which is unused.
      */
     public static PeerId peer(String id) {
         return new PeerId(id, 0);
     }
 
     /**
-     * Creates the file of votes at the first start. It is older than all other files, so if it is
-     * missing beside them it has been lost.
+     * Creates the vote file at the first start. This file is created before all other files. So if
+     * a log or a snapshot exists without it, the file has been lost and the start fails.
      */
     private static void prepare(RaftMemberSettings settings, Disk disk) throws IOException {
         if (disk.names().contains(VoteStorage.FILE)) {
@@ -364,16 +382,16 @@ public final class RaftMember implements AutoCloseable {
         if (FileUtils.hasFiles(settings.log()) || FileUtils.hasFiles(settings.snapshots())) {
             throw new IOException(
                     disk.folder().resolve(VoteStorage.FILE)
-                            + " is missing beside a log: this node does not know how it voted, and"
-                            + " could vote twice (remedy: restore the data folder from a backup, or"
-                            + " start it empty)");
+                            + " is missing beside a log. This node has forgotten its votes, and"
+                            + " could vote twice. Restore the data folder from a backup, or start"
+                            + " the node with an empty data folder");
         }
         VoteStorage.create(disk);
     }
 
     /**
-     * Checks that the log exists. It does before the first vote, so if it is missing after one it
-     * has been lost.
+     * Checks that the log exists if this member has ever voted. The log is created before the first
+     * vote, so a missing log has been lost.
      */
     private static void requireLog(RaftMemberSettings settings, VoteStorage votes)
             throws IOException {
@@ -392,7 +410,7 @@ public final class RaftMember implements AutoCloseable {
         options.setLogUri(settings.log().toString());
         options.setRaftMetaUri(settings.folder().resolve(VoteStorage.FILE).toString());
         options.setSnapshotUri(settings.snapshots().toString());
-        options.setSnapshotIntervalSecs(0); // taken on request only
+        options.setSnapshotIntervalSecs(0); // Snapshots are taken only on request.
         long election = settings.electionTimeout().toMillis();
         options.setElectionTimeoutMs(Math.toIntExact(election));
         options.setRpcDefaultTimeout(Math.toIntExact(TIMEOUT_FACTOR * election));

@@ -7,13 +7,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Settings of one member of the Raft group.
+ * The settings of one member of the Raft group.
  *
- * @param self id of this node
- * @param founders ids of the members of a new group; in all other cases the members are in the log
- * @param folder folder of log, votes and snapshots
- * @param electionTimeout time without a message of a leader after which a follower asks for votes
- * @param electionDelayMax limit of the random time that is added to it
+ * @param self the id of this node
+ * @param founders the ids of the first members of a new group. An existing group reads its members
+ *     from the log.
+ * @param folder the folder for the log, the votes and the snapshots
+ * @param electionTimeout how long a follower waits for a message from the leader before it asks for
+ *     votes
+ * @param electionDelayMax the longest random delay that is added to the election timeout
  */
 public record RaftMemberSettings(
         String self,
@@ -25,7 +27,7 @@ public record RaftMemberSettings(
         founders = List.copyOf(founders);
     }
 
-    /** Returns the same settings with other founders. */
+    /** Returns a copy of these settings with different founders. */
     public RaftMemberSettings with(List<String> others) {
         return new RaftMemberSettings(self, others, folder, electionTimeout, electionDelayMax);
     }
@@ -35,7 +37,8 @@ public record RaftMemberSettings(
     }
 
     /**
-     * Returns the folder of state that is kept in files instead of memory, until a snapshot has it.
+     * Returns the folder of the history files, which hold the part of the state that is not kept in
+     * memory.
      */
     public Path history() {
         return folder.resolve("history");

@@ -16,8 +16,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the Raft library our storages of the log and the votes, and its own storage of snapshots
- * with some changes.
+ * Supplies the Raft library with our own storage for the log and the votes, and with a modified
+ * version of the library's snapshot storage.
  */
 final class RaftStorageFactory implements JRaftServiceFactory {
     private final LogStorage log;
@@ -29,7 +29,7 @@ final class RaftStorageFactory implements JRaftServiceFactory {
         this.votes = votes;
     }
 
-    /** Opens the newest snapshot, which stays until the reader is closed. */
+    /** Opens the newest snapshot. The snapshot is not deleted until the reader is closed. */
     SnapshotReader newestSnapshot() throws IOException {
         SnapshotStorage storage = snapshots;
         SnapshotReader reader = storage == null ? null : storage.open();

@@ -10,7 +10,9 @@ import dev.pharos.server.spi.log.CommitHandler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Command that a caller on this node wants committed, and the reply for that caller. */
+/**
+ * A command that a caller on this node wants to commit, together with the reply for that caller.
+ */
 public final class Proposal<T extends Outcome> {
     private final byte[] command;
 
@@ -26,7 +28,7 @@ public final class Proposal<T extends Outcome> {
         return command;
     }
 
-    /** Sets when it began to wait to be sent. Unit: milliseconds of the steady clock. */
+    /** Sets the time at which the proposal was queued, in milliseconds of the steady clock. */
     void waitsSince(long millis) {
         sinceMillis = millis;
     }
@@ -43,7 +45,7 @@ public final class Proposal<T extends Outcome> {
         reply.completeExceptionally(new FaultException(fault));
     }
 
-    /** Completes the reply with the result of applying the command, which is committed. */
+    /** Completes the reply with the result of applying the committed command. */
     public void follow(CompletionStage<? extends Outcome> application) {
         var _ =
                 CommitHandler.<T>typed(application)

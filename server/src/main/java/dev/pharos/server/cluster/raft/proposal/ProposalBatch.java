@@ -11,12 +11,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
 /**
- * Proposals that share one log entry, from the moment they are sent until their callers have an
- * answer.
+ * The proposals that share one log entry. The batch tracks the entry from when it is sent until its
+ * callers have an answer.
  *
- * <p>The entry is sent for one term, and only the leader of that term may append it. So once all
- * entries committed before a later term are applied here, and this one was not among them, it never
- * will be, and can be sent again. Thread: any.
+ * <p>The entry is sent for one term, and only the leader of that term may append it. Suppose that
+ * this node has applied all entries before a later term, and has not seen this entry. The entry is
+ * then certainly lost, and can safely be sent again.
+ *
+ * <p>Thread-safe.
  */
 public final class ProposalBatch {
     private final ProposalId proposal;
@@ -28,13 +30,13 @@ public final class ProposalBatch {
     private volatile NodeRuntime.Timer timeout = () -> {};
 
     private sealed interface Stage {
-        /** Certainly in no log. */
+        /** The entry is waiting to be sent, and is certainly not in any log. */
         record Waiting() implements Stage {}
 
-        /** Possibly in the log, as an entry of this term. */
+        /** The entry was sent for this term, and may be in the log. */
         record Sent(long term, boolean overdue, boolean unanswered) implements Stage {}
 
-        /** No caller waits for it any more. */
+        /** No caller waits for the entry any more. */
         record Ended() implements Stage {}
     }
 
@@ -52,12 +54,12 @@ public final class ProposalBatch {
         return proposal;
     }
 
-    /** Returns the encoded entry, each time in a buffer that is at its beginning. */
+    /** Returns the encoded entry in a new buffer view, positioned at the beginning. */
     public ByteBuffer bytes() {
         return bytes.duplicate();
     }
 
-    /** Returns the proposal at this position among the entry's commands. */
+    /** Returns the proposal of the command at this position in the entry. */
     public Proposal<?> proposalAt(int position) {
         return proposals.get(position);
     }
@@ -74,7 +76,10 @@ public final class ProposalBatch {
         return stage.get() instanceof Stage.Ended;
     }
 
-    /** Returns whether it has been sent, and its callers have heard that the outcome is unknown. */
+    /**
+     * Returns whether the entry was sent and has timed out, so that its callers were told that the
+     * outcome is unknown.
+     */
     boolean isOverdue() {
         return stage.get() instanceof Stage.Sent sent && sent.overdue;
     }
@@ -84,8 +89,8 @@ public final class ProposalBatch {
     }
 
     /**
-     * Marks the entry as sent, so that it may be in the log from now on. Returns false if it does
-     * not wait to be sent.
+     * Marks the entry as sent, which means that it may be in the log from now on. Returns false if
+     * the entry was not waiting to be sent.
      */
     boolean send(long term) {
         Stage now = stage.get();
@@ -94,12 +99,12 @@ public final class ProposalBatch {
     }
 
     /**
-     * Handles the answer of the leader of that term. Returns whether the entry must go to another
-     * leader, which may not be known yet.
+     * Handles the leader's answer for the given term. Returns whether the entry must be sent to
+     * another leader, which may not be known yet.
      */
     public boolean handleResult(ProposalResult result, long term) {
         switch (result.kind()) {
-            case COMMITTED -> {} // this node applies it soon, or has done so
+            case COMMITTED -> {} // This node has applied it, or will soon.
             case NOT_LEADER -> notAppended(term);
             case REFUSED ->
                     refuse(term, new Fault.Unavailable(result.text(), "try again in a moment"));
@@ -109,7 +114,8 @@ public final class ProposalBatch {
     }
 
     /**
-     * Lets the entry wait again if it was sent for this term: it has certainly not been appended.
+     * Records that the leader of this term has certainly not appended the entry. If the entry was
+     * sent for this term, it waits to be sent again.
      */
     public void notAppended(long term) {
         change(
@@ -120,7 +126,8 @@ public final class ProposalBatch {
     }
 
     /**
-     * Lets the entry wait again if it was sent for an earlier term: it is certainly not in the log.
+     * Makes the entry wait to be sent again, if it was sent for a term before {@code term}. Call
+     * this only when such an entry is certainly not in the log.
      */
     void retrySentBefore(long term) {
         change(
@@ -130,7 +137,7 @@ public final class ProposalBatch {
                                 : now);
     }
 
-    /** Records that no answer will come about what was sent for this term. */
+    /** Records that no answer will arrive for the attempt that was sent for this term. */
     public void markUnanswered(long term) {
         change(
                 now ->
@@ -144,8 +151,8 @@ public final class ProposalBatch {
     }
 
     /**
-     * Sets the time after which the callers hear that the outcome is unknown, or {@code notSent} if
-     * the entry was not even sent.
+     * Starts the timeout. When it expires, the callers are told that the outcome is unknown. If the
+     * entry has not been sent by then, they get {@code notSent} instead.
      */
     void startTimeout(Duration time, Fault notSent, Runnable then) {
         timeout =
@@ -159,8 +166,8 @@ public final class ProposalBatch {
     }
 
     /**
-     * Tells the callers of an entry that has been sent that the outcome is unknown, instead of
-     * keeping them waiting.
+     * If the entry has been sent, tells its callers now that the outcome is unknown, instead of
+     * waiting for the timeout.
      */
     void endWait(Fault notSent) {
         if (stage.get() instanceof Stage.Sent sent && !sent.overdue) {
@@ -188,16 +195,16 @@ public final class ProposalBatch {
     }
 
     /**
-     * Ends the entry, as it is applied. The callers get the results of their commands from the
-     * state machine.
+     * Marks the entry as ended because it has been applied. The callers get the results of their
+     * commands from the state machine.
      */
     public void applied() {
         stage.set(new Stage.Ended());
     }
 
     /**
-     * Fails the callers with this error if the entry was not sent, and with {@code OutcomeUnknown}
-     * if it was.
+     * Ends the entry with an error. The callers get {@code fault} if the entry was not sent, and
+     * {@code OutcomeUnknown} if it was sent.
      */
     void fail(Fault fault) {
         Stage before = stage.getAndSet(new Stage.Ended());
@@ -209,8 +216,8 @@ public final class ProposalBatch {
     }
 
     /**
-     * Fails the callers with this error if the entry still waits, or was sent for this term and
-     * certainly not appended.
+     * Handles a refusal by the leader of this term. The callers get {@code fault}, unless the entry
+     * has since been sent for another term.
      */
     public void refuse(long term, Fault fault) {
         notAppended(term);

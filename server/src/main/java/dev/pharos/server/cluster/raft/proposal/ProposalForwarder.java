@@ -15,11 +15,12 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Sends entries to a leader on another node, and proposes those that other nodes send to this one.
- * Format: a version in one byte, the term for which the entry is sent, the entry. The answer is a
- * {@link ProposalResult}.
+ * Forwards entries to the leader on another node. On the leader, it proposes the entries that other
+ * nodes have forwarded.
  *
- * <p>Limit: each node has few entries in flight, so few are here.
+ * <p>A message consists of a one-byte version, the term for which the entry is sent, and the entry.
+ * The answer is a {@link ProposalResult}. No queue limit is needed, because each node has only a
+ * few entries in flight.
  */
 public final class ProposalForwarder implements PeerLink.MessageHandler {
     private static final int VERSION = 1;
@@ -30,12 +31,18 @@ public final class ProposalForwarder implements PeerLink.MessageHandler {
     private final Proposer log;
     private final Subjects subjects;
 
-    /** Appends an entry that another node has forwarded, if this node leads in that term. */
+    /**
+     * Appends an entry that another node has forwarded, if this node is the leader of the given
+     * term.
+     */
     public interface Proposer {
         void proposeForwarded(ByteBuffer entry, long term, Consumer<ProposalResult> done);
     }
 
-    /** {@code log}: the log of this node, which appends entries while it leads. */
+    /**
+     * Creates the forwarder. {@code log} appends the forwarded entries while this node is the
+     * leader.
+     */
     public ProposalForwarder(NodeRuntime runtime, PeerLink link, Proposer log, Subjects subjects) {
         this.subjects = subjects;
         this.link = link;
@@ -44,8 +51,8 @@ public final class ProposalForwarder implements PeerLink.MessageHandler {
     }
 
     /**
-     * Answers other nodes from now on, and runs {@code changed} when one of them comes into reach
-     * or leaves it.
+     * Starts to accept entries from other nodes. {@code changed} runs whenever a node becomes
+     * reachable or unreachable.
      */
     public void serve(Runnable changed) {
         link.handle(PeerLink.Topic.FORWARD, this);
@@ -86,20 +93,24 @@ public final class ProposalForwarder implements PeerLink.MessageHandler {
     }
 
     /**
-     * Proposes an entry of another node. It is decoded first, as an entry that cannot be decoded
-     * would stop every node.
+     * Proposes an entry from another node. The entry is decoded first as a check, because an
+     * unreadable entry in the log would stop every node.
      */
     private void propose(byte[] message, Consumer<ProposalResult> done) {
         ByteBuffer bytes = ByteBuffer.wrap(message);
         if (bytes.remaining() < HEAD_BYTES || bytes.get() != VERSION) {
-            done.accept(refused("the leader does not know this version of forwarded entries"));
+            done.accept(
+                    refused(
+                            "the leader does not know the format version of the forwarded log"
+                                    + " entry"));
             return;
         }
         long term = bytes.getLong();
         try {
             var _ = CommandBatchCodec.batch(bytes, subjects);
-        } catch (RuntimeException e) { // any failure to decode what a peer has sent
-            done.accept(refused("the leader cannot read " + e.getMessage()));
+        } catch (RuntimeException e) { // Data from a peer can fail to decode in any way.
+            done.accept(
+                    refused("the leader cannot read the forwarded log entry: " + e.getMessage()));
             return;
         }
         log.proposeForwarded(bytes.slice(), term, done);

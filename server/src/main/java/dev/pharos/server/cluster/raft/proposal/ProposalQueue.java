@@ -22,36 +22,43 @@ import org.jctools.queues.MpscArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queue of proposed commands, and the log entries that carry them to the leader.
+ * Queues proposed commands, and sends them to the leader in batches. Each batch becomes one log
+ * entry.
  *
- * <p>A write to a disk takes about as long for a thousand commands as for one. So only a few
- * entries are in flight at a time, and commands that arrive meanwhile share the next one: a single
- * caller never waits for others, and many callers share the cost of a write. This takes no thread:
- * each caller that adds a command or completes an entry sends what can be sent, one caller at a
- * time.
+ * <p>A disk write takes about as long for a thousand commands as for one command. So only a few
+ * entries are in flight at a time, and commands that arrive in the meantime share the next entry. A
+ * single caller never waits for other callers, and many callers share the cost of one write. The
+ * queue has no thread of its own. Whichever thread adds a command or completes an entry also does
+ * the sending, one thread at a time.
  *
- * <p>While there is no leader, unsent commands are held for a moment, as the next leader is often
- * elected at once, and refused after that. If a leader is expected soon, as while a cluster forms,
- * each command is held for a time of its own, which ends early when no leader is expected any more.
+ * <p>While there is no leader, unsent commands wait briefly, because a new leader is often elected
+ * quickly. After that they are refused. If a leader is expected soon, for example while a cluster
+ * forms, each command gets its own longer waiting time. That wait ends early if a leader is no
+ * longer expected.
  */
 public final class ProposalQueue {
     /**
-     * Time for which unsent commands are held while there is no leader; the next one is often there
-     * by then.
+     * How long unsent commands wait while there is no leader. A new leader is often elected within
+     * this time.
      */
     static final long HOLD_MILLIS = 400;
 
-    /** Time without a leader after which callers no longer wait for entries that were sent. */
+    /**
+     * After this much time without a leader, callers stop waiting for entries that were already
+     * sent.
+     */
     private static final long GIVE_UP_MILLIS = 1_500;
 
-    /** Pause before a failed attempt is repeated. */
+    /** The pause before a failed attempt is retried. */
     static final Duration RETRY = Duration.ofMillis(20);
 
     private static final int IN_FLIGHT_MAX = 2;
     private static final int COMMANDS_MAX = 1 << 10;
     private static final long ENTRY_BYTES = 1 << 20;
     private static final Fault UNANSWERED =
-            new Fault.Unavailable("nothing is committed at the moment", "try again in a moment");
+            new Fault.Unavailable(
+                    "the replicated log cannot commit writes at the moment",
+                    "try again in a moment");
 
     private final NodeRuntime runtime;
     private final Limits limits;
@@ -73,32 +80,39 @@ public final class ProposalQueue {
     private volatile boolean skipped;
     private volatile CompletableFuture<Void> drained = new CompletableFuture<>();
 
-    /** Entries in flight. This field and those below are used only within {@link #run}. */
+    /**
+     * The entries in flight. This field and the two fields below are used only within {@link #run}.
+     */
     private final List<ProposalBatch> inFlight = new ArrayList<>();
 
     private long made;
     private long blockedSince = -1;
 
-    /** Sends entries to a leader on this node or another one. Must not block. */
+    /**
+     * Sends entries to the leader, which may be this node or another node. Implementations must not
+     * block.
+     */
     public interface Sender {
-        /** Sends an entry; {@code done} receives the leader's answer. */
+        /** Sends an entry. {@code done} receives the leader's answer. */
         void send(ProposalBatch batch, LeaderTerm leader, Consumer<ProposalResult> done);
     }
 
     /**
-     * Limits of the queue.
+     * The limits of the queue.
      *
-     * @param commands number of waiting commands
-     * @param bytes total size of the waiting commands
-     * @param size largest size of one command, so that an entry fits in a message between nodes
-     * @param timeout time after which a caller hears that the outcome of its command is unknown
+     * @param commands the maximum number of waiting commands
+     * @param bytes the maximum total size of the waiting commands
+     * @param size the maximum size of one command, so that an entry fits into a message between
+     *     nodes
+     * @param timeout the time after which a caller is told that the outcome of its command is
+     *     unknown
      */
     public record Limits(int commands, long bytes, long size, Duration timeout) {}
 
     /**
      * Creates an empty queue.
      *
-     * @param batches records the number of commands in each entry
+     * @param batches the histogram that records the number of commands in each entry
      */
     public ProposalQueue(
             NodeRuntime runtime,
@@ -115,11 +129,11 @@ public final class ProposalQueue {
         this.barrier = barrier;
         this.sender = sender;
         this.batches = batches;
-        this.boot = runtime.random().nextLong() | 1; // 0 stands for no caller
+        this.boot = runtime.random().nextLong() | 1; // Never 0, which means that no caller waits.
         this.waiting = new MpscArrayQueue<>(limits.commands());
     }
 
-    /** Sends the proposal as soon as possible, or refuses it. Thread: any; never blocks. */
+    /** Sends the proposal as soon as possible, or refuses it. Thread-safe, and never blocks. */
     public void add(Proposal<?> proposal) {
         int size = proposal.command().length;
         if (size > limits.size()) {
@@ -127,7 +141,7 @@ public final class ProposalQueue {
             return;
         }
         long bytes = waitingBytes.addAndGet(size);
-        if (bytes > limits.bytes() && bytes > size) { // a single command may exceed the limit
+        if (bytes > limits.bytes() && bytes > size) { // A single command may exceed the limit.
             waitingBytes.addAndGet(-size);
             proposal.refuse(new Fault.Busy("log (bytes)", limits.bytes()));
             return;
@@ -142,8 +156,8 @@ public final class ProposalQueue {
     }
 
     /**
-     * Returns the entry with this origin, which is about to be applied; empty if no caller of this
-     * node waits for it.
+     * Returns the batch for an entry that is about to be applied, or empty if no caller on this
+     * node waits for that entry.
      */
     public Optional<ProposalBatch> arrived(ProposalId proposalId) {
         return proposalId.boot() == boot
@@ -157,8 +171,8 @@ public final class ProposalQueue {
     }
 
     /**
-     * Returns a future that completes when no entry is in flight. Order: only after new commands
-     * are refused.
+     * Returns a future that completes when no entry is in flight. Call this only after the log has
+     * begun to refuse new commands.
      */
     public CompletableFuture<Void> drained() {
         CompletableFuture<Void> done = new CompletableFuture<>();
@@ -168,8 +182,8 @@ public final class ProposalQueue {
     }
 
     /**
-     * Notes that all entries of terms before this one are applied. An entry in flight that was sent
-     * for such a term is lost then, and is sent again.
+     * Records that all entries from terms before {@code term} are applied. If an entry from such a
+     * term is still in flight, it was lost, and is sent again.
      */
     public void retrySentBefore(long term) {
         appliedTerm = Math.max(appliedTerm, term);
@@ -177,7 +191,8 @@ public final class ProposalQueue {
     }
 
     /**
-     * Notes that the state was replaced by a snapshot, which may have the entries in flight or not.
+     * Records that a snapshot has replaced the state. It is unknown whether the snapshot includes
+     * the entries in flight.
      */
     public void snapshotInstalled() {
         skipped = true;
@@ -185,8 +200,8 @@ public final class ProposalQueue {
     }
 
     /**
-     * Sends what can be sent, or refuses it. One thread at a time does so; a call from another one
-     * makes it start over.
+     * Sends or refuses the waiting commands. Only one thread does this at a time. If another thread
+     * is already doing it, this call makes that thread run once more.
      */
     public void run() {
         if (runs.getAndIncrement() != 0) {
@@ -228,7 +243,7 @@ public final class ProposalQueue {
         }
     }
 
-    /** Refuses the commands that have been held for the longest time allowed. */
+    /** Refuses the commands that have waited too long for a leader. */
     private void refuseOverdue() {
         NoLeaderReason noLeader = leaderTracker.noLeader();
         long hold = Math.max(noLeader.holdMillis(), NoLeaderReason.ELECTION_MILLIS);
@@ -258,7 +273,10 @@ public final class ProposalQueue {
         removeEnded();
     }
 
-    /** Checks and removes each entry in one step, as it may end at any moment. */
+    /**
+     * Removes the entries that have ended. Each entry is checked and removed in one step, because
+     * it can end at any moment.
+     */
     private void removeEnded() {
         inFlight.removeIf(this::releaseIfEnded);
         if (inFlight.isEmpty()) {
@@ -323,9 +341,7 @@ public final class ProposalQueue {
         }
     }
 
-    /**
-     * Schedules another attempt: an entry could not be sent, but a leader may be there in a moment.
-     */
+    /** Schedules another attempt to send, because a leader may be available in a moment. */
     private void scheduleRun() {
         if (scheduled.compareAndSet(false, true)) {
             runtime.after(

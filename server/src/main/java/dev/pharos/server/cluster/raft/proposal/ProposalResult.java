@@ -6,26 +6,31 @@ import com.alipay.sofa.jraft.Status;
 import java.nio.ByteBuffer;
 
 /**
- * Answer of a leader to a proposed entry. If the leader failed after the entry had reached its log,
- * the entry may still be there; so only what was certainly not appended counts as refused.
+ * A leader's answer to a proposed entry. The entry counts as refused only if it was certainly not
+ * appended. After any other failure the entry may be in the log, so its outcome is unknown.
  */
 public record ProposalResult(Kind kind, String text) {
-    /** Answer of a node that is not a member yet. */
+    /** The answer of a node that is not a member yet. */
     public static final ProposalResult NOT_BEGUN = new ProposalResult(Kind.NOT_LEADER, "");
 
-    /** Texts of the Raft library: its error codes do not tell these cases apart. */
+    /**
+     * This constant and the next two are error texts of the Raft library. They are matched because
+     * the library's error codes do not distinguish these cases.
+     */
     private static final String NOT_LEADER = "Is not leader.";
 
     private static final String TRANSFERRING = "Is transferring leadership.";
     private static final String OTHER_TERM = "expected_term=";
 
-    /** Kind of answer, with its number on the wire. */
+    /** The kind of an answer, with the number that represents it in messages. */
     public enum Kind {
         UNKNOWN(0),
         COMMITTED(1),
-        /** Certainly not appended, as this node does not lead in that term. */
+        /**
+         * The entry was certainly not appended, because the node is not the leader of that term.
+         */
         NOT_LEADER(2),
-        /** Certainly not appended, for another reason. */
+        /** The entry was certainly not appended, for a reason other than {@link #NOT_LEADER}. */
         REFUSED(3);
 
         private final byte code;
@@ -57,13 +62,13 @@ public record ProposalResult(Kind kind, String text) {
         return ByteBuffer.allocate(1 + utf8.length).put(kind.code).put(utf8).array();
     }
 
-    /** Decodes an answer. One of an unknown kind counts as {@link Kind#UNKNOWN}. */
+    /** Decodes an answer. An unrecognized kind is treated as {@link Kind#UNKNOWN}. */
     public static ProposalResult decode(byte[] bytes) {
         for (Kind kind : Kind.values()) {
             if (bytes.length > 0 && bytes[0] == kind.code) {
                 return new ProposalResult(kind, new String(bytes, 1, bytes.length - 1, UTF_8));
             }
         }
-        return new ProposalResult(Kind.UNKNOWN, "an answer of an unknown kind");
+        return new ProposalResult(Kind.UNKNOWN, "the leader sent an answer of an unknown kind");
     }
 }

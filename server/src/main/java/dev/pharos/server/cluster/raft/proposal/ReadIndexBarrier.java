@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Barrier for linearizable reads, as Raft's read index: the leader confirms with a majority that it
- * still leads, and this node waits until it has been handed all entries committed by then. It
- * relies on no clock.
+ * A barrier for linearizable reads, using Raft's ReadIndex method. The leader confirms with a
+ * majority that it is still the leader. This node then waits until it has received all entries that
+ * were committed at that moment. The method does not depend on clocks.
  */
 public final class ReadIndexBarrier {
     private final NodeRuntime runtime;
@@ -40,8 +40,8 @@ public final class ReadIndexBarrier {
     }
 
     /**
-     * Returns a stage that completes when this node has been handed all entries committed before
-     * the call.
+     * Returns a stage that completes when all entries committed before this call have been passed
+     * to the state machine.
      */
     public CompletionStage<Void> await() {
         CompletableFuture<Void> reply = new CompletableFuture<>();
@@ -49,7 +49,7 @@ public final class ReadIndexBarrier {
         return reply;
     }
 
-    /** Retries until the given time while there is no leader. */
+    /** Requests a read index. While there is no leader, it retries until {@code untilMillis}. */
     private void await(CompletableFuture<Void> reply, long untilMillis) {
         Fault now = availability.refusal();
         if (now != null) {
@@ -70,8 +70,8 @@ public final class ReadIndexBarrier {
     }
 
     /**
-     * Runs {@code task} when all entries of earlier terms have been handed over; never, if the term
-     * ends before that.
+     * Runs {@code task} when all entries from terms before {@code term} have been passed to the
+     * state machine. The task does not run if {@code term} ends first.
      */
     void runAfterEarlierTerms(long term, Runnable task) {
         if (awaitedTerm.getAndSet(term) != term) {

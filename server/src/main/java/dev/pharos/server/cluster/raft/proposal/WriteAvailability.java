@@ -4,8 +4,8 @@ import dev.pharos.core.model.Fault;
 import org.jspecify.annotations.Nullable;
 
 /**
- * State of durable writes on this node, independent of the leader: accepted, or refused with a
- * reason.
+ * Tracks whether this node accepts durable writes, and why it refuses them. It covers only local
+ * reasons such as a full disk, and not a missing leader.
  */
 public final class WriteAvailability {
     private final String place;
@@ -15,27 +15,27 @@ public final class WriteAvailability {
     private @Nullable Fault end;
     private volatile @Nullable Fault refusal;
 
-    /** Creates the state of a node that runs alone. */
+    /** Creates the instance for a standalone node. */
     public WriteAvailability() {
         this.place = "";
     }
 
     /**
-     * Creates the state of a cluster's node. Refusals name it, as callers may reach it through a
-     * proxy or another node.
+     * Creates the instance for a cluster node. Refusals include the node's name, because callers
+     * may reach it through a proxy or another node.
      */
     public WriteAvailability(String node) {
         this.place = "node " + node + ": ";
     }
 
-    /** Returns the reason why commands are refused; null if they are accepted. */
+    /** Returns the reason why commands are refused, or null if they are accepted. */
     public @Nullable Fault refusal() {
         return refusal;
     }
 
     /**
-     * Registers a writer that has no disk space. If it is the only one, {@code first} runs before
-     * the refusal can be seen.
+     * Records that a writer has run out of disk space. If no other writer is out of space, {@code
+     * first} runs before the refusal becomes visible.
      */
     public synchronized void diskFull(Fault fault, Runnable first) {
         full = named(fault);
@@ -46,8 +46,8 @@ public final class WriteAvailability {
     }
 
     /**
-     * Removes a writer that has disk space again. If it was the last one, {@code last} runs after
-     * the refusal has ended.
+     * Records that a writer has disk space again. If no other writer is out of space, the refusal
+     * ends and then {@code last} runs.
      */
     public synchronized void spaceAvailable(Runnable last) {
         if (--withoutRoom == 0) {
@@ -61,7 +61,7 @@ public final class WriteAvailability {
         return full != null;
     }
 
-    /** Refuses new commands, while those in flight go on. */
+    /** Refuses new commands. Commands in flight continue. */
     public synchronized void stopAccepting(Fault fault) {
         leaving = named(fault);
         update();
@@ -73,7 +73,8 @@ public final class WriteAvailability {
     }
 
     /**
-     * Refuses commands for good. The first reason is kept; returns whether this was the first call.
+     * Refuses commands permanently. Only the reason from the first call is kept. Returns whether
+     * this was the first call.
      */
     public synchronized boolean end(Fault fault) {
         if (end != null) {

@@ -7,13 +7,12 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells followers at once up to which entry the log is committed; the library would do so with its
- * next message. A notice is an append request without entries, as a heartbeat is, and is not
- * answered.
+ * Sends the commit index to followers immediately. The library would send it only with its next
+ * message. A notice is an append request without entries, like a heartbeat, and gets no answer.
  *
- * <p>A notice stays true, whoever leads when it arrives: the entry was committed while this node
- * led in the term, and the follower has confirmed in the same term that its log is the same up to
- * there.
+ * <p>A notice is safe even if the leader has changed when it arrives. The entry was committed while
+ * this node was the leader of the term. In the same term, the follower confirmed that its log
+ * matches up to that entry.
  */
 final class CommitNotifier {
     private final BiConsumer<String, AppendEntriesRequest> sender;
@@ -22,14 +21,16 @@ final class CommitNotifier {
 
     private record Committed(long term, long index) {}
 
-    /** Creates a notifier; {@code sender} sends a notice to a follower, or drops it. */
+    /**
+     * Creates a notifier. {@code sender} sends a notice to a follower, and is allowed to drop it.
+     */
     CommitNotifier(BiConsumer<String, AppendEntriesRequest> sender) {
         this.sender = sender;
     }
 
     /**
-     * Notifies the followers that all entries up to this one are committed. This node leads in that
-     * term.
+     * Notifies the followers that all entries up to {@code index} are committed. This node must be
+     * the leader of {@code term}.
      */
     void committed(long term, long index) {
         committed = new Committed(term, index);
@@ -37,7 +38,8 @@ final class CommitNotifier {
     }
 
     /**
-     * Notes a request that is about to leave. It says itself what was committed when it was made.
+     * Records a request that is about to be sent. The request already carries a commit index, so
+     * that index needs no separate notice.
      */
     void sent(String peer, AppendEntriesRequest request) {
         follower(peer).announced(last(request), request.getCommittedIndex());
@@ -72,8 +74,8 @@ final class CommitNotifier {
 
     private static final class Follower {
         /**
-         * Request without entries; the follower's log equals that of the leader up to the entry
-         * before it.
+         * A request without entries, used as the template for notices. The follower's log matches
+         * the leader's log up to its {@code prevLogIndex}.
          */
         private AppendEntriesRequest matched = AppendEntriesRequest.getDefaultInstance();
 
@@ -109,7 +111,10 @@ final class CommitNotifier {
             announced = Math.max(announced, Math.min(last, index));
         }
 
-        /** Returns a notice if the follower does not know the commit index yet; otherwise null. */
+        /**
+         * Returns a notice if the follower does not know the commit index yet, or null if no notice
+         * is needed.
+         */
         synchronized @Nullable AppendEntriesRequest nextNotice(Committed committed) {
             long index = Math.min(committed.index, matched.getPrevLogIndex());
             if (committed.term != matched.getTerm() || index <= announced) {

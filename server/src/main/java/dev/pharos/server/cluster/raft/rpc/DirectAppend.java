@@ -4,12 +4,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Chooses where the append requests of a leader are handled: on the thread that receives them,
- * which saves a change of thread for each heartbeat and each entry. The same thread also receives
- * all other messages of the leader's node, votes too. So a request that may take longer goes to a
- * thread of its own, and so do the following ones until that thread has caught up.
+ * Chooses the thread that handles an append request from the leader. Normally this is the receiving
+ * thread, which saves a thread switch for each heartbeat and each entry.
  *
- * <p>Order: kept among the requests that one thread receives.
+ * <p>The receiving thread also receives all other messages from the leader's node, including votes,
+ * so it must not be delayed. A request that may be slow therefore goes to a separate thread. Later
+ * requests follow it there until that thread's queue is empty. This keeps the requests from one
+ * receiving thread in order.
  */
 final class DirectAppend {
     private final Executor own;
@@ -20,8 +21,8 @@ final class DirectAppend {
     }
 
     /**
-     * Returns the executor for the next request. {@code brief} says that handling it waits for
-     * nothing and takes little time.
+     * Returns the executor for the next request. {@code brief} means that the request can be
+     * handled quickly and without blocking.
      */
     Executor forOne(boolean brief) {
         return brief && queued.get() == 0 ? Runnable::run : this::enqueue;

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The Raft library's node, whose state can be read while the disk hangs. The library holds its lock
- * while it writes a vote, and its own accessors wait for that lock.
+ * Extends the Raft library's node so that its state can be read while the disk hangs. The library's
+ * own accessors would block, because they need a lock that the library holds while it writes a
+ * vote.
  */
 public final class LibraryNode extends NodeImpl {
     private static final long LOCK_WAIT_MILLIS = 100;
@@ -17,11 +18,11 @@ public final class LibraryNode extends NodeImpl {
     private volatile boolean isLockStuck;
 
     /**
-     * Members and indexes at one moment. The indexes are 0 while the node stops.
+     * The members and the log indexes at one moment. Both indexes are 0 while the node is stopping.
      *
-     * @param voters ids of the voting members, as far as this one knows
-     * @param committed index of the last entry that was handed over as committed
-     * @param applied index of the last entry of any kind that was handed over
+     * @param voters the ids of the voting members, as far as this node knows
+     * @param committed the index of the last committed entry that was passed to the state machine
+     * @param applied the index of the last entry of any type that the state machine has processed
      */
     public record Progress(List<String> voters, long committed, long applied) {
         static final Progress NONE = new Progress(List.of(), 0, 0);
@@ -31,7 +32,7 @@ public final class LibraryNode extends NodeImpl {
         super(group, self);
     }
 
-    /** Returns the progress of now. Blocks while a vote is written. */
+    /** Returns the current progress. Blocks while a vote is being written. */
     public Progress progress() {
         readLock.lock();
         try {
@@ -41,7 +42,10 @@ public final class LibraryNode extends NodeImpl {
         }
     }
 
-    /** Returns the progress of now, or the last one read if the lock has been held for long. */
+    /**
+     * Returns the current progress. If the library's lock is not available in time, it returns the
+     * progress that was read last.
+     */
     public Progress lastProgress() {
         if (!tryLock()) {
             isLockStuck = true;
@@ -55,7 +59,7 @@ public final class LibraryNode extends NodeImpl {
         }
     }
 
-    /** Runs a task under the library's lock, if this node leads. Blocks. */
+    /** Runs a task under the library's lock, if this node is the leader. Blocks. */
     void whileLeading(Runnable task) {
         writeLock.lock();
         try {

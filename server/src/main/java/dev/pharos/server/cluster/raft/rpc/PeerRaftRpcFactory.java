@@ -8,9 +8,9 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.SPI;
 
 /**
- * Factory for the Raft library's transport. The library finds it in {@code META-INF/services}, and
- * uses one for all nodes of a process. So it holds no state: what the client of a node needs comes
- * with the node's options.
+ * The factory for the Raft library's transport. The library finds it through {@code
+ * META-INF/services}, and shares one instance between all nodes in a process. So the factory has no
+ * state. Each node's client gets its dependencies through {@link RaftRpcClient.MemberOptions}.
  */
 @SPI(priority = 10)
 public final class PeerRaftRpcFactory implements RaftRpcFactory {
@@ -27,10 +27,14 @@ public final class PeerRaftRpcFactory implements RaftRpcFactory {
         return new RaftRpcClient();
     }
 
-    /** Members listen on the common port for nodes, which the library must not open. */
+    /**
+     * Always throws. Members receive Raft messages on the node's shared peer port, so the library
+     * must not open its own server.
+     */
     @Override
     public RpcServer createRpcServer(Endpoint endpoint, ConfigHelper<RpcServer> helper) {
-        throw new UnsupportedOperationException("a member has no server of its own");
+        throw new UnsupportedOperationException(
+                "the Raft library must not open its own server; members use the peer port");
     }
 
     @Override

@@ -38,17 +38,19 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transport of the Raft library's messages over the link between nodes, in both directions.
+ * Sends and receives the Raft library's messages over the link between nodes.
  *
- * <p>Append requests are handled in the order of their arrival, as a rule on the receiving thread.
- * Votes have a thread of their own, so that an election waits for nothing. Requests that may take
- * long, as those about snapshots, run as tasks. A message must come from the member that it names
- * as its sender.
+ * <p>Append requests are handled in the order in which they arrive, normally on the receiving
+ * thread. Votes have their own thread, so that nothing delays an election. Slow requests, such as
+ * snapshot transfers, run as tasks. A message is rejected if it does not come from the member that
+ * it names as its sender.
  */
 public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageHandler {
     private static final int WAITING_MAX = 1 << 12;
 
-    /** Largest append request that is handled within some tenths of a millisecond. */
+    /**
+     * The size of the largest append request that can be handled in a fraction of a millisecond.
+     */
     private static final int BRIEF_BYTES = 128 << 10;
 
     private static final String SENDER = "server_id";
@@ -67,9 +69,9 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
 
     private record Served(RaftServerService member, VoteStorage votes) {
         /**
-         * Answers a pre-vote. The library refuses candidates that it does not know as members. But
-         * a member that is just being added knows none, and without its vote there may be no leader
-         * to tell it.
+         * Answers a pre-vote. The library rejects candidates that it does not know as members, but
+         * a node that is just being added knows no members. Such a node therefore grants the
+         * pre-vote here. Otherwise there might never be a leader that sends it the member list.
          */
         Message answerPreVote(RequestVoteRequest vote) {
             Configuration members = ((NodeImpl) member).getCurrentConf();
@@ -84,7 +86,10 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
         }
     }
 
-    /** Answers messages from now on, with a failure until {@link #serve} is called. */
+    /**
+     * Creates the transport and starts to receive messages. Messages are answered with a failure
+     * until {@link #serve} is called.
+     */
     public PeerRaftTransport(NodeRuntime runtime, PeerLink link) {
         this.runtime = runtime;
         this.link = link;
@@ -97,18 +102,22 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
     }
 
     /**
-     * Returns when a leader was last heard. Unit: milliseconds of {@link NodeRuntime#steadyMillis}.
+     * Returns when this node last received a message from a leader. The time is from {@link
+     * NodeRuntime#steadyMillis}.
      */
     public long heardMillis() {
         return heardMillis;
     }
 
-    /** Returns when this node last told others that it leads. Unit: as above. */
+    /**
+     * Returns when this node last sent entries or a heartbeat as the leader. The time is from
+     * {@link NodeRuntime#steadyMillis}.
+     */
     public long sentMillis() {
         return sentMillis;
     }
 
-    /** Returns the highest index that a leader, this node or another, has called committed. */
+    /** Returns the highest commit index that any leader, including this node, has announced. */
     public long leaderCommitted() {
         return leaderCommitted.get();
     }
@@ -119,7 +128,10 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
         }
     }
 
-    /** Returns the index up to which a follower has confirmed that it has this node's log. */
+    /**
+     * Returns the highest index up to which a follower has confirmed that its log matches this
+     * node's log.
+     */
     public long matched(NodeId follower) {
         return notifier.matched(follower.value());
     }
@@ -135,7 +147,8 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
     }
 
     /**
-     * Tells followers that all entries up to this one are committed. This node leads in that term.
+     * Notifies the followers that all entries up to {@code index} are committed. This node must be
+     * the leader of {@code term}.
      */
     public void committed(long term, long index) {
         notifier.committed(term, index);
@@ -207,8 +220,9 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
     }
 
     /**
-     * Returns whether an append request is handled quickly. While a vote or a term is written the
-     * library holds its locks, for as long as the disk takes.
+     * Returns whether an append request can be handled quickly. It must be small, and must not
+     * require a write of the term or the vote. During such a write the library holds its locks
+     * until the disk has finished.
      */
     private boolean isBrief(byte[] append) throws IOException {
         Served now = served;
@@ -218,7 +232,8 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
     }
 
     /**
-     * Sends a notice, unless this member has a vote that is not durable: nothing may leave it then.
+     * Sends a commit notice. The notice is dropped if this member's term or vote is not on disk
+     * yet, because no message may be sent until it is.
      */
     private void sendNotice(String peer, AppendEntriesRequest notice) {
         Served now = served;
@@ -242,7 +257,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
             Executor where = executor(message);
             if (waiting.incrementAndGet() > WAITING_MAX) {
                 waiting.decrementAndGet();
-                throw new IOException("too many messages are waiting");
+                throw new IOException("too many Raft messages are waiting on this node");
             }
             where.execute(
                     () -> {
@@ -266,14 +281,15 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
     private void handle(byte[] bytes, NodeId from, CompletableFuture<byte[]> response) {
         try {
             Served now = served;
-            if (now == null) { // before the first use of the library, which must be prepared
+            // Check this before decoding, because the library may not be prepared yet.
+            if (now == null) {
                 throw new IOException("this node is not a member yet");
             }
             Message request = RaftMessageCodec.decode(bytes);
             requireSender(request, from);
             RaftReplyContext reply = new RaftReplyContext(from, response, now.votes);
             answer(now, request, reply).ifPresent(reply::sendResponse);
-        } catch (Throwable failure) { // outermost frame for a message of a peer
+        } catch (Throwable failure) { // Our outermost frame for a message from a peer.
             response.completeExceptionally(failure);
         }
     }
@@ -281,7 +297,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
     private static void requireSender(Message request, NodeId from) throws IOException {
         FieldDescriptor field = request.getDescriptorForType().findFieldByName(SENDER);
         if (field == null) {
-            return; // a request for part of a file, whose number only members know
+            return; // File requests name no sender. They need a reader id that only members know.
         }
         PeerId sender = PeerId.parsePeer((String) request.getField(field));
         if (sender == null || !sender.getIp().equals(from.value())) {
@@ -290,7 +306,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
         }
     }
 
-    /** Returns the answer; empty if the library answers later. */
+    /** Handles a request. Returns the answer, or empty if the library will answer later. */
     private Optional<Message> answer(Served served, Message request, RaftReplyContext reply)
             throws IOException {
         RaftServerService node = served.member;
@@ -331,7 +347,9 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
                 yield Optional.empty();
             }
             default ->
-                    throw new IOException("not a request: " + request.getClass().getSimpleName());
+                    throw new IOException(
+                            "this Raft message is not a request: "
+                                    + request.getClass().getSimpleName());
         };
     }
 

@@ -6,14 +6,17 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets one of two members stand that miss their leader at the same moment. Otherwise each grants
- * the other's pre-vote, both vote for themselves, and the next election comes a whole timeout
- * later. Pre-votes only start elections, so no refusal here can harm the log.
+ * Breaks the tie when two members lose their leader at the same moment, so that only one of them
+ * becomes a candidate. Otherwise each member would grant the other's pre-vote, both would vote for
+ * themselves, and the next election would come a whole timeout later.
  *
- * <p>Thread: any.
+ * <p>Refusing a pre-vote cannot harm the log, because pre-votes only start elections. Thread-safe.
  */
 final class PreVoteTieBreak {
-    /** Enough for a pre-vote to become a request for votes; far less than an election timeout. */
+    /**
+     * How long a pre-vote counts for the tie-break. This is long enough for a pre-vote to turn into
+     * a real election, and much shorter than an election timeout.
+     */
     static final long WINDOW_MILLIS = 80;
 
     private static final long NEVER = Long.MIN_VALUE;
@@ -31,7 +34,10 @@ final class PreVoteTieBreak {
         this.clockMillis = clockMillis;
     }
 
-    /** Returns whether this member may send a pre-vote; not just after it has granted one. */
+    /**
+     * Returns whether this member may send a pre-vote request. It must not do so right after it has
+     * granted another member's request.
+     */
     synchronized boolean tryStand(RequestVoteRequest preVote) {
         long now = clockMillis.getAsLong();
         if (now < yieldsUntilMillis) {
@@ -42,7 +48,10 @@ final class PreVoteTieBreak {
         return true;
     }
 
-    /** Returns whether another member's pre-vote may be granted; not if this one's is better. */
+    /**
+     * Returns whether another member's pre-vote request may be granted. It is refused if this
+     * member has just sent its own request and is the better candidate.
+     */
     synchronized boolean tryYield(RequestVoteRequest preVote) {
         long now = clockMillis.getAsLong();
         if (own != null && now < standsUntilMillis && RANK.compare(own, preVote) > 0) {
@@ -57,7 +66,10 @@ final class PreVoteTieBreak {
         own = null;
     }
 
-    /** Called when this member has refused a pre-vote after all. */
+    /**
+     * Called when {@link #tryYield} allowed a pre-vote, but this member then refused it for another
+     * reason.
+     */
     synchronized void stopYielding() {
         yieldsUntilMillis = NEVER;
     }

@@ -27,7 +27,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Binary format of the Raft library's messages: length of the name in one byte, name, message. */
+/**
+ * Binary format of the Raft library's messages. It consists of the length of the type name in one
+ * byte, the type name, and the protobuf message.
+ */
 final class RaftMessageCodec {
     private static final Map<String, Message> KNOWN =
             Stream.of(
@@ -50,16 +53,17 @@ final class RaftMessageCodec {
 
     private RaftMessageCodec() {}
 
-    /** Returns the name of an encoded message, and reads nothing else of it. */
+    /** Returns the type name of an encoded message, without decoding the message. */
     static String name(byte[] bytes) throws IOException {
         if (bytes.length == 0 || bytes.length <= bytes[0] || bytes[0] < 0) {
-            throw new IOException("a message without a name");
+            throw new IOException("the Raft message has no type name");
         }
         return new String(bytes, 1, bytes[0], US_ASCII);
     }
 
     /**
-     * Returns the term of an encoded {@code AppendEntriesRequest}. The field stands near the front.
+     * Returns the term of an encoded {@code AppendEntriesRequest}. This is cheap, because the field
+     * is near the beginning.
      */
     static long term(byte[] append) throws IOException {
         int at = 1 + append[0];
@@ -83,7 +87,7 @@ final class RaftMessageCodec {
             message.writeTo(out);
             out.checkNoSpaceLeft();
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // impossible: the array is large enough
+            throw new UncheckedIOException(e); // Cannot happen: the array is large enough.
         }
         return bytes;
     }
@@ -91,13 +95,13 @@ final class RaftMessageCodec {
     /**
      * Decodes a message.
      *
-     * @throws IOException if it is none of the library's
+     * @throws IOException if the bytes are not a message of the Raft library
      */
     static Message decode(byte[] bytes) throws IOException {
         String name = name(bytes);
         Message kind = KNOWN.get(name);
         if (kind == null) {
-            throw new IOException("a message of the unknown name " + name);
+            throw new IOException("the Raft message has the unknown name " + name);
         }
         int at = 1 + name.length();
         return kind.getParserForType().parseFrom(ByteString.copyFrom(bytes, at, bytes.length - at));

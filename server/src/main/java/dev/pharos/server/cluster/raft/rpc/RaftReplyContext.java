@@ -9,9 +9,9 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Receives the library's answer to a message from a peer. The answer is sent only when the term and
- * the vote are durable, because the library ignores a failed write of a new term. A member that
- * cannot write them stays silent.
+ * Receives the library's answer to a peer's message, and sends it once the term and the vote are
+ * safely on disk. This check is needed because the library ignores a failed write of a new term. If
+ * the write fails, the answer is not sent.
  */
 public record RaftReplyContext(NodeId from, CompletableFuture<byte[]> answer, VoteStorage votes)
         implements RpcContext {
@@ -27,7 +27,7 @@ public record RaftReplyContext(NodeId from, CompletableFuture<byte[]> answer, Vo
 
     @Override
     public Connection getConnection() {
-        throw new UnsupportedOperationException("connections are the transport's own");
+        throw new UnsupportedOperationException("the transport does not expose its connections");
     }
 
     @Override

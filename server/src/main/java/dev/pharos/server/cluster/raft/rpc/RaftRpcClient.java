@@ -25,17 +25,20 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Client over which the Raft library sends its messages. The host of an endpoint is the peer's node
- * id.
+ * The client through which the Raft library sends its messages. The host of an endpoint is the
+ * peer's node id.
  *
- * <p>No message leaves while the term of this member is not on the disk. The library ignores a
- * failed write of a new term when it steps down.
+ * <p>No message is sent until this member's term is on disk. This check is needed because the
+ * library ignores a failed write of a new term when it steps down.
  */
 public final class RaftRpcClient implements RpcClient {
     private @Nullable MemberOptions options;
     private volatile @Nullable ReplicatorGroup replicators;
 
-    /** The library's options of one node, and what the client of that node needs besides. */
+    /**
+     * The library's options for one node, extended with the components that the node's client
+     * needs.
+     */
     public static final class MemberOptions extends NodeOptions {
         private final VoteStorage votes;
         private final RaftTransport transport;
@@ -58,9 +61,10 @@ public final class RaftRpcClient implements RpcClient {
     }
 
     /**
-     * Called while a member starts, after the library has taken the election timeout for its timers
-     * and heartbeats. From here on it serves only to judge whether there may still be a leader,
-     * until the member sets it again.
+     * Stores the options, and sets the election timeout to its maximum so that no election starts
+     * until the member sets it again. The library calls this during the start, after it has set up
+     * its timers and heartbeats with the real timeout. From then on it uses the option only to
+     * decide whether the leader may still be alive.
      */
     @Override
     public boolean init(RpcOptions given) {
@@ -114,12 +118,12 @@ public final class RaftRpcClient implements RpcClient {
     }
 
     /**
-     * Answers the library's check before it connects. It holds its locks meanwhile, but the link
-     * knows the answer at once.
+     * Answers the ping that the library sends before it connects. The answer comes from the link's
+     * current status without a network call, because the library holds its locks while it waits.
      */
     private ErrorResponse ping(Endpoint endpoint) throws RemotingException {
         if (!checkConnection(endpoint)) {
-            throw new RemotingException(endpoint.getIp() + " is not reached");
+            throw new RemotingException(endpoint.getIp() + " is unreachable");
         }
         return ErrorResponse.newBuilder().setErrorCode(0).build();
     }
@@ -158,7 +162,7 @@ public final class RaftRpcClient implements RpcClient {
 
     private MemberOptions options() {
         if (options == null) {
-            throw new IllegalStateException("not initialised");
+            throw new IllegalStateException("the Raft client has not been initialized");
         }
         return options;
     }

@@ -8,12 +8,13 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Sends the Raft library's messages to the other members, which it knows by their node ids.
+ * Sends the Raft library's messages to the other members, which are addressed by their node ids.
+ * Messages to one peer arrive in the order in which they were sent.
  *
- * <p>Order: as sent, for each peer. Thread: any; never blocks.
+ * <p>Thread-safe, and never blocks.
  */
 public interface RaftTransport {
-    /** Transport of a member that runs alone. */
+    /** The transport of a standalone node, which reaches no peers. */
     RaftTransport NONE =
             new RaftTransport() {
                 @Override
@@ -24,24 +25,30 @@ public interface RaftTransport {
                 @Override
                 public CompletionStage<Message> send(String peer, Message request, Duration timeout)
                         throws IOException {
-                    throw new IOException("no transport to " + peer + ": this node is alone");
+                    throw new IOException(
+                            "cannot send a Raft message to "
+                                    + peer
+                                    + ": this node runs standalone");
                 }
             };
 
-    /** Returns whether a message can reach the peer now; if not, begins to connect. */
+    /**
+     * Returns whether the peer is reachable now. If it is unreachable, the transport starts to
+     * connect.
+     */
     boolean reaches(String peer);
 
     /**
      * Sends a request, and returns the peer's answer.
      *
-     * @throws IOException if it was not sent
+     * @throws IOException if the request was not sent
      */
     CompletionStage<Message> send(String peer, Message request, Duration timeout)
             throws IOException;
 
     /**
-     * Lets this member answer messages of others from now on; an answer leaves only when the
-     * member's vote is durable.
+     * Starts to pass incoming messages to this member. An answer is sent only after the member's
+     * vote is safely on disk.
      */
     default void serve(RaftServerService member, VoteStorage votes) {}
 }

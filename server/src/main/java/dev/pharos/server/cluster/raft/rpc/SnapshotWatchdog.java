@@ -13,16 +13,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Restarts the library's replication to a follower when it has stalled at a snapshot. If the
- * refusal of an earlier probe arrives while a snapshot is sent, the library forgets that transfer
- * but stays in it. It then sends only heartbeats, and the follower never catches up.
+ * Restarts the replication to a follower if it has stalled after a snapshot transfer.
  *
- * <p>Thread: any.
+ * <p>This works around a race in the Raft library. If the rejection of an earlier probe arrives
+ * during a transfer, the library loses track of the transfer but keeps waiting for it. It then
+ * sends only heartbeats, and the follower never catches up. Thread-safe.
  */
 public final class SnapshotWatchdog {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
 
-    /** Time after a transfer in which the library goes on with entries, or repeats it. */
+    /**
+     * How long the library gets after a transfer to continue with log entries or to repeat the
+     * transfer.
+     */
     private static final long GO_ON_MILLIS = 2_000;
 
     private final LibraryNode node;
@@ -32,7 +35,7 @@ public final class SnapshotWatchdog {
         this.node = node;
     }
 
-    /** Watches a transfer, which ends with {@code answer}. */
+    /** Watches a snapshot transfer. {@code answer} completes when the transfer ends. */
     void watch(
             ReplicatorGroup replicators,
             InstallSnapshotRequest transfer,
@@ -64,7 +67,8 @@ public final class SnapshotWatchdog {
         }
         LOG.info("restarting the replication to node={} after a snapshot", follower.getIp());
         replicators.stopReplicator(follower);
-        // The addition of a new member fails with its replicator, and is tried again as a whole.
+        // Only existing members get a new replicator. For a node that is being added, the whole
+        // addition fails and is retried.
         if (node.getCurrentConf().contains(follower)) {
             replicators.addReplicator(follower);
         }

@@ -23,9 +23,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Backup of a node in one file, made from the files of a snapshot. Format: magic number, version,
- * time, index of the last log entry; each file with its kind, name, length and bytes; an end mark,
- * and the SHA-256 of all before it. The files have versions and checksums of their own.
+ * A backup of a node as a single file, made from the files of a snapshot.
+ *
+ * <p>The backup begins with a magic number, a version, the time, and the index of the last log
+ * entry. Each snapshot file follows with its kind, name, length and content. The backup ends with
+ * an end mark and the SHA-256 of all preceding bytes. The snapshot files also have their own
+ * versions and checksums.
  */
 public final class BackupFile implements Backup {
     private static final long MAGIC = 0x504841524f53424bL; // "PHAROSBK"
@@ -34,7 +37,7 @@ public final class BackupFile implements Backup {
     private static final int FILE = 1;
     private static final int BUFFER_BYTES = 1 << 16;
 
-    /** Names of files that may be in a backup; none of them leads out of the target folder. */
+    /** The allowed names of files in a backup. No such name can point outside the target folder. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]{0,199}");
 
     private final Path folder;
@@ -44,28 +47,28 @@ public final class BackupFile implements Backup {
     private final Closeable snapshot;
 
     /**
-     * Summary of a backup.
+     * A summary of a backup.
      *
-     * @param atMillis time at which it was taken
-     * @param index of the last log entry whose effect it has
-     * @param files names of the snapshot's files
-     * @param digest SHA-256 of the backup without its last 32 bytes, in lower-case hex
+     * @param atMillis the time at which the backup was taken
+     * @param index the index of the last log entry that the backup includes
+     * @param files the names of the snapshot's files
+     * @param digest the SHA-256 of the backup without its last 32 bytes, in lower-case hex
      */
     public record Contents(long atMillis, long index, List<String> files, String digest) {}
 
     /**
-     * Creates a backup of this snapshot. Closing it also closes the snapshot.
+     * Creates a backup of this snapshot. Closing the backup also closes the snapshot.
      *
-     * @param atMillis the present time
+     * @param atMillis the current time
      */
     public BackupFile(SnapshotFiles snapshot, long atMillis) {
         this(snapshot.folder(), snapshot.names(), snapshot.index(), atMillis, snapshot);
     }
 
     /**
-     * Creates a backup of the files of a snapshot in this folder.
+     * Creates a backup of the snapshot files in this folder.
      *
-     * @param snapshot is closed with the backup
+     * @param snapshot the resource that is closed together with the backup
      */
     public BackupFile(
             Path folder, List<String> names, long index, long atMillis, Closeable snapshot) {
@@ -118,9 +121,9 @@ public final class BackupFile implements Backup {
     }
 
     /**
-     * Writes the files of a backup into an existing folder, and checks the digest.
+     * Extracts the files of a backup into an existing folder, and checks the digest.
      *
-     * @throws IOException with one line that says what is wrong with the backup
+     * @throws IOException if the backup is invalid, with a one-line reason
      */
     public static Contents unpack(Path backup, Path folder) throws IOException {
         try (InputStream bytes = Files.newInputStream(backup)) {
@@ -132,11 +135,11 @@ public final class BackupFile implements Backup {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("this Java runtime does not support SHA-256", e);
         }
     }
 
-    /** One pass over a backup. */
+    /** Reads a backup once, from beginning to end. */
     private static final class Reader {
         private final Path backup;
         private final DigestInputStream digested;
@@ -159,7 +162,7 @@ public final class BackupFile implements Backup {
                                 + version
                                 + " (expected: "
                                 + VERSION
-                                + "; a newer Pharos has written it)");
+                                + "; it was written by a newer release of Pharos)");
                 long atMillis = in.readLong();
                 long index = in.readLong();
                 List<String> files = files(folder);
@@ -167,7 +170,8 @@ public final class BackupFile implements Backup {
             } catch (EOFException e) {
                 throw new IOException(backup + " is damaged: it ends too early", e);
             } catch (UTFDataFormatException e) {
-                throw new IOException(backup + " is damaged: a file's name is no text", e);
+                throw new IOException(
+                        backup + " is damaged: a file name in it is not valid text", e);
             }
         }
 
@@ -176,7 +180,9 @@ public final class BackupFile implements Backup {
             for (int kind = in.readByte(); kind != END; kind = in.readByte()) {
                 expect(kind == FILE, "has a part of unknown kind " + kind + ", or is damaged");
                 String name = in.readUTF();
-                expect(NAME.matcher(name).matches(), "is damaged: a file named " + name);
+                expect(
+                        NAME.matcher(name).matches(),
+                        "is damaged: it contains the invalid file name " + name);
                 copy(in.readLong(), folder.resolve(name));
                 files.add(name);
             }
@@ -200,7 +206,7 @@ public final class BackupFile implements Backup {
             byte[] promised = in.readNBytes(found.length);
             expect(promised.length == found.length, "is damaged: it ends too early");
             expect(Arrays.equals(found, promised), "is damaged: its SHA-256 does not match");
-            expect(in.read() < 0, "is damaged: something follows its end");
+            expect(in.read() < 0, "is damaged: it has extra data after its end");
             return HexFormat.of().formatHex(found);
         }
 

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The library's storage of snapshots, changed so that they are written durably, and checked at a
- * start.
+ * Extends the library's snapshot storage, so that snapshots are synced to disk and are checked at
+ * each start.
  */
 public final class DurableSnapshotStorage extends LocalSnapshotStorage {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
@@ -45,17 +45,17 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
     private final LongSupplier logBegins;
     private final AtomicBoolean draftFailed = new AtomicBoolean();
 
-    /** Reader of the last snapshot that was received. */
+    /** The reader of the last snapshot that was received from another member. */
     private final AtomicReference<@Nullable SnapshotReader> received = new AtomicReference<>();
 
-    /** When a snapshot could not be received for the last time. */
+    /** The time of the last failed attempt to receive a snapshot. */
     private volatile long notReceivedNanos = System.nanoTime() - PAUSE_NANOS;
 
     /**
-     * Creates a storage, without looking at the folder.
+     * Creates the storage. The folder is not accessed yet.
      *
-     * @param log folder of the log, which is open when {@link #init} is called
-     * @param logBegins returns the index of the log's first entry
+     * @param log the folder of the log, which must be open when {@link #init} is called
+     * @param logBegins the source of the index of the log's first entry
      */
     public DurableSnapshotStorage(
             Path folder, RaftOptions options, Path log, LongSupplier logBegins) {
@@ -67,10 +67,12 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
     }
 
     /**
-     * Also checks the newest snapshot, and whether the log goes on from there: without it, or with
-     * another one, the library would begin with an older state.
+     * Initializes the storage. It first checks that the newest snapshot is intact, and that there
+     * is no gap between the snapshot and the log. Otherwise the library would silently start with
+     * an older state.
      *
-     * @throws UncheckedIOException with one line that names the file and the remedy
+     * @throws UncheckedIOException if a check fails. Its one-line message names the file and the
+     *     remedy.
      */
     @Override
     public boolean init(@Nullable Void nothing) {
@@ -130,7 +132,7 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
         }
     }
 
-    /** Writes nothing to the disk. */
+    /** Creates a writer for a new snapshot. Nothing is written to disk yet. */
     @Override
     public DurableSnapshotWriter create() {
         closeReceived();
@@ -138,8 +140,9 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
     }
 
     /**
-     * The library never closes the reader of a snapshot that it has installed, so that snapshot
-     * would outlast newer ones until a restart. It begins no new one while it still reads.
+     * Closes the reader of the last received snapshot. The library never closes it, so that
+     * snapshot would not be deleted until a restart. Closing is safe here, because the library does
+     * not begin a new snapshot while it is still reading.
      */
     private void closeReceived() {
         SnapshotReader reader = received.getAndSet(null);
@@ -148,13 +151,13 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
                 reader.close();
             }
         } catch (IOException | IllegalStateException _) {
-            // The library has closed it, as the installation was cancelled.
+            // The library has already closed the reader, because the installation was cancelled.
         }
     }
 
     /**
-     * Creates a writer for a snapshot from another member. If its folder cannot be made, the writer
-     * fails when it is used.
+     * Creates a writer for a snapshot from another member. If the folder cannot be created, the
+     * writer fails later, when it is used.
      */
     @Override
     public SnapshotWriter create(boolean fromEmpty) {
@@ -162,14 +165,15 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
         try {
             writer.begin();
         } catch (IOException e) {
-            LOG.error("a snapshot cannot be received: {}", e.toString());
+            LOG.error("cannot create the folder for a snapshot from the leader: {}", e.toString());
         }
         return writer;
     }
 
     /**
-     * Makes the next {@link #open} return nothing: the library would take the newest existing
-     * snapshot for the one that it has just received.
+     * Records that a snapshot could not be saved, and makes the next {@link #open} return null.
+     * Otherwise the library would mistake the newest existing snapshot for the snapshot that it has
+     * just received.
      */
     void draftFailed(IOException failure) {
         LOG.error("a snapshot cannot be installed: {}", failure.toString());
@@ -182,7 +186,8 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
     }
 
     /**
-     * After a failure no transfer is begun for a while, as each one sends the snapshot as a whole.
+     * Starts to download a snapshot from the leader. After a failure it refuses new downloads for a
+     * short time, because each attempt transfers the whole snapshot.
      */
     @Override
     public @Nullable SnapshotCopier startToCopyFrom(String uri, SnapshotCopierOptions options) {
@@ -200,8 +205,8 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
     }
 
     /**
-     * Reports an I/O error as a temporary one: the library would stop the member for good if the
-     * disk had no space for the snapshot.
+     * Downloads a snapshot, and reports I/O errors as temporary. Otherwise the library would stop
+     * the member permanently if the snapshot does not fit on the disk.
      */
     private final class RemoteSnapshotCopier extends LocalSnapshotCopier {
         @Override
@@ -217,7 +222,9 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
                 received.set(getReader());
             } else {
                 LOG.error(
-                        "no snapshot could be received, it will be sent again: {}", getErrorMsg());
+                        "could not receive a snapshot from the leader, which will send it again:"
+                                + " {}",
+                        getErrorMsg());
                 notReceivedNanos = System.nanoTime();
                 create().discard();
             }

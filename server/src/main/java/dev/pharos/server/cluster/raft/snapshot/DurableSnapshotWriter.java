@@ -14,10 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writer of a snapshot. The library makes the folder before it asks for the state, and saves its
- * metadata when the state is written; if either fails, as on a full disk, it stops its node. So
- * both are done here in between, where a failure ends only this snapshot. The library is left to
- * rename the folder.
+ * Writes a snapshot in such a way that a failure cannot stop the node.
+ *
+ * <p>Normally the library creates the folder and saves the metadata itself, and it stops the node
+ * if either step fails, for example on a full disk. This class does both steps while the state is
+ * written, where a failure cancels only this snapshot. The library only renames the finished
+ * folder.
  */
 public final class DurableSnapshotWriter extends LocalSnapshotWriter {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
@@ -33,13 +35,13 @@ public final class DurableSnapshotWriter extends LocalSnapshotWriter {
         this.folder = folder;
     }
 
-    /** Creates the snapshot's folder, or empties it. */
+    /** Creates the snapshot's folder, or empties the folder if it exists. */
     public Path begin() throws IOException {
         FileUtils.delete(folder);
         return Files.createDirectory(folder);
     }
 
-    /** Deletes what has been written, so that it takes no disk space. */
+    /** Deletes the unfinished snapshot to free its disk space. */
     void discard() {
         try {
             FileUtils.delete(folder);
@@ -49,15 +51,16 @@ public final class DurableSnapshotWriter extends LocalSnapshotWriter {
     }
 
     /**
-     * Syncs all added files and the library's metadata, which it gave when it asked for the
-     * snapshot.
+     * Finishes a snapshot that the library has requested. It syncs all added files, and the
+     * metadata that came with the request.
      */
     public void finish() throws IOException {
         finish(getCurrentMeta());
     }
 
     /**
-     * Syncs all added files and this metadata, for a snapshot that the library has not asked for.
+     * Finishes a snapshot that the library has not requested. It syncs all added files and the
+     * given metadata.
      */
     public void finish(SnapshotMeta snapshotMeta) throws IOException {
         for (String file : listFiles()) {
@@ -75,8 +78,8 @@ public final class DurableSnapshotWriter extends LocalSnapshotWriter {
     }
 
     /**
-     * Checks a file's size: the library does not notice if the last bytes of a file that it
-     * receives could not be written.
+     * Checks that a file has the expected size. The library does not notice if it fails to write
+     * the last bytes of a received file.
      */
     private void requireWhole(String file) throws IOException {
         LocalFileMeta expected = (LocalFileMeta) getFileMeta(file);
@@ -92,7 +95,10 @@ public final class DurableSnapshotWriter extends LocalSnapshotWriter {
         return Long.toString(Files.size(folder.resolve(file)));
     }
 
-    /** Adds a complete file. Its size is sent with it, in a field that the library does not use. */
+    /**
+     * Adds a complete file to the snapshot. The file's size is stored in the checksum field, which
+     * the library does not use, so that a receiver can check it.
+     */
     @Override
     public boolean addFile(String file) {
         try {
@@ -113,7 +119,7 @@ public final class DurableSnapshotWriter extends LocalSnapshotWriter {
         return finished || super.sync();
     }
 
-    /** Also syncs a snapshot that came from another member. */
+    /** Closes the writer. If the snapshot came from another member, it is synced to disk first. */
     @Override
     public void close(boolean keepFailed) throws IOException {
         try {

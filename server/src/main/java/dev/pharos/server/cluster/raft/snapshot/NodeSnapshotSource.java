@@ -21,14 +21,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * Durable state of this node as the files of a snapshot: the state in memory, and links to the
- * history files.
+ * Saves and restores this node's durable state as a snapshot. The snapshot has one file for the
+ * in-memory state, and hard links to the history files.
  */
 public record NodeSnapshotSource(Snapshottable state, HistoryFiles history, Subjects subjects)
         implements SnapshotSource {
     private static final String FILE = StateSnapshotFile.NAME;
 
-    /** Creates the source for the subjects of this release. */
+    /** Creates a source that uses {@link Subjects#STANDARD}. */
     public NodeSnapshotSource(Snapshottable state, HistoryFiles history) {
         this(state, history, Subjects.STANDARD);
     }
@@ -60,14 +60,17 @@ public record NodeSnapshotSource(Snapshottable state, HistoryFiles history, Subj
         };
     }
 
-    /** Writes the files of a snapshot whose bodies are in this history, and returns their names. */
+    /**
+     * Writes the given state as a snapshot, and returns the file names. The bodies of its history
+     * rows must be in this source's history files.
+     */
     public List<String> write(Path folder, StateSnapshot snapshot) throws IOException {
         return files(snapshot, history.seal()).write(folder);
     }
 
     /**
-     * Numbers of what a state holds. The revision counts changes of configurations; instances are
-     * the persistent ones.
+     * The numbers of items in a state. {@code revision} counts the changes to configurations.
+     * {@code instances} counts only persistent instances.
      */
     public record Counts(
             long revision,
@@ -91,9 +94,10 @@ public record NodeSnapshotSource(Snapshottable state, HistoryFiles history, Subj
     }
 
     /**
-     * Counts what the files of a snapshot hold, part by part, without keeping it in memory.
+     * Counts the items in a snapshot, without loading the whole snapshot into memory.
      *
-     * @throws IOException with one line that names the file, the place and the fault
+     * @throws IOException if a file is invalid. Its one-line message names the file, the position
+     *     and the problem.
      */
     public static Counts countContents(Path folder) throws IOException {
         AtomicReference<Counts> sum = new AtomicReference<>(new Counts(0, 0, 0, 0, 0, 0));

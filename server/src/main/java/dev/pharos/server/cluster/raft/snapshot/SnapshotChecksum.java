@@ -13,18 +13,19 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * File with a checksum of the library's metadata file of a snapshot, which has none, but says up to
- * which entry the state has the log. It is for this node alone, and not sent with the snapshot.
+ * A file with the checksum of a snapshot's metadata file. The library stores the snapshot's last
+ * log index in the metadata file, but does not protect it with a checksum. The checksum file stays
+ * on this node, and is not sent with the snapshot.
  *
- * @param index index of the last entry in the snapshot
- * @param term term of that entry
- * @param checksum CRC32C of the library's file
+ * @param index the index of the last entry in the snapshot
+ * @param term the term of that entry
+ * @param checksum the CRC32C of the metadata file
  */
 public record SnapshotChecksum(long index, long term, int checksum) {
     public static final String FILE = "seal";
     private static final ChecksummedFile.Kind KIND =
             new ChecksummedFile.Kind(
-                    "checksum file of a snapshot", 0x504841524f53534cL, 1); // "PHAROSSL"
+                    "snapshot checksum file", 0x504841524f53534cL, 1); // "PHAROSSL"
     private static final int BYTES = 2 * Long.BYTES + Integer.BYTES;
 
     /** Creates the checksum of the metadata file in this folder. */
@@ -46,7 +47,7 @@ public record SnapshotChecksum(long index, long term, int checksum) {
     /**
      * Reads the checksum file in this folder.
      *
-     * @throws IOException with one line that says what is wrong with it
+     * @throws IOException if the file is missing or damaged, with a one-line reason
      */
     public static SnapshotChecksum read(Path folder) throws IOException {
         Path file = folder.resolve(FILE);
@@ -69,7 +70,7 @@ public record SnapshotChecksum(long index, long term, int checksum) {
         return snapshotChecksum;
     }
 
-    /** Writes the checksum file. The caller syncs it. */
+    /** Writes the checksum file. The caller must sync it to disk. */
     public void write(Path folder) throws IOException {
         byte[] part =
                 ByteBuffer.allocate(BYTES).putLong(index).putLong(term).putInt(checksum).array();

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Files of a snapshot, which stay as they are until this is closed. */
+/** The files of a snapshot. They are not changed or deleted until this object is closed. */
 public final class SnapshotFiles implements Closeable {
     private final SnapshotReader reader;
     private final SnapshotMeta meta;
@@ -17,7 +17,7 @@ public final class SnapshotFiles implements Closeable {
         this.meta = meta;
     }
 
-    /** Returns the files that the reader is open on. */
+    /** Returns the files of the snapshot that the reader has opened. */
     public static SnapshotFiles of(SnapshotReader reader) throws IOException {
         SnapshotMeta meta = reader.load();
         if (meta == null) {
@@ -36,7 +36,7 @@ public final class SnapshotFiles implements Closeable {
         return reader.listFiles().stream().sorted().toList();
     }
 
-    /** Returns the index of the last log entry whose effect the snapshot has. */
+    /** Returns the index of the last log entry that the snapshot includes. */
     public long index() {
         return meta.getLastIncludedIndex();
     }

@@ -8,31 +8,33 @@ import java.util.concurrent.CompletionStage;
 /** Writes the state into the files of a snapshot, and restores it from them. */
 public interface SnapshotSource {
     /**
-     * Freezes the state as it is. The log hands over no command until the stage completes, and all
-     * commands handed over before are applied.
+     * Freezes the current state. All earlier commands have been applied when this is called, and
+     * the log delivers no new command until the stage completes.
      *
-     * <p>Thread: never blocks; slow work is left to {@link FrozenState#write}.
+     * <p>Must not block. Slow work belongs in {@link FrozenState#write}.
      */
     CompletionStage<FrozenState> take();
 
     /**
-     * Replaces the present state by that of a snapshot. Blocks.
+     * Replaces the current state with the state in a snapshot. Blocks.
      *
-     * @throws IOException with one line that names the file, the place and the fault
+     * @throws IOException if a file is invalid. Its one-line message names the file, the position
+     *     and the problem.
      */
     void restore(Path folder) throws IOException;
 
     /**
-     * Returns the size of the state in a snapshot's folder, without files that are only linked
-     * there. Unit: bytes.
+     * Returns the size of the state in a snapshot's folder, in bytes. Hard-linked files are not
+     * counted.
      */
     long size(Path folder) throws IOException;
 
     /** A state that no longer changes. */
     interface FrozenState {
         /**
-         * Writes the state into files of this empty folder; each begins with a format version. The
-         * log syncs them. Blocks, while new commands are applied.
+         * Writes the state into files in the given empty folder. Each file must begin with a format
+         * version. The log syncs the files afterwards. This method blocks, but new commands are
+         * still applied while it runs.
          *
          * @return the names of the files
          */

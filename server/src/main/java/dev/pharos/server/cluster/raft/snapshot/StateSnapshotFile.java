@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** File with a snapshot of the durable state in memory. */
+/** The snapshot file that contains the in-memory part of the durable state. */
 public final class StateSnapshotFile {
-    /** Name of the file in a snapshot. */
+    /** The name of the file in a snapshot's folder. */
     public static final String NAME = "state";
 
     private static final ChecksummedFile.Kind KIND =
@@ -31,7 +31,7 @@ public final class StateSnapshotFile {
         this.subjects = subjects;
     }
 
-    /** Replaces the file. The caller syncs it. */
+    /** Overwrites the file. The caller must sync it to disk. */
     public void write(StateSnapshot snapshot) throws IOException {
         file.write(parts -> StateSnapshotCodec.write(snapshot, subjects, parts));
     }
@@ -39,7 +39,8 @@ public final class StateSnapshotFile {
     /**
      * Reads the snapshot.
      *
-     * @throws IOException with one line that names the file, the place and the fault
+     * @throws IOException if the file is invalid. Its one-line message names the file, the position
+     *     and the problem.
      */
     public StateSnapshot read() throws IOException {
         StateSnapshotCodec.SnapshotBuilder snapshotBuilder =
@@ -48,19 +49,24 @@ public final class StateSnapshotFile {
         return snapshotBuilder.snapshot();
     }
 
-    /** Reads the snapshot and passes on its parts one by one, without keeping them. */
+    /**
+     * Reads the snapshot and passes each part to {@code each}, without keeping the parts in memory.
+     */
     public void read(Consumer<ByteBuffer> each) throws IOException {
         file.read(each);
     }
 
-    /** Writes a copy without users, permissions, the key of tokens and the audit. */
+    /**
+     * Writes a copy without secrets. It omits users, permissions, the token signing key, the audit
+     * trail and webhooks.
+     */
     void copyWithoutAccounts(Path to) throws IOException {
         new ChecksummedFile(to, KIND).write(parts -> writeWithout(subjects::isSecret, parts));
     }
 
     /**
-     * Writes a copy without users and permissions. It keeps the key of tokens and the audit. The
-     * caller syncs it.
+     * Writes a copy without users and permissions. The token signing key and the audit trail are
+     * kept. The caller must sync the copy to disk.
      */
     public void copyWithoutUsers(Path to) throws IOException {
         new ChecksummedFile(to, KIND)

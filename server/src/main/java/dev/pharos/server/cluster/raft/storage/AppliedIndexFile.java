@@ -12,12 +12,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * File with the index of the last log entry whose effect this member has served. Such entries are
- * committed and stay so, but after a start there may be no leader that confirms it. Format: 8 bytes
- * of name and version, the index, CRC32C of all before.
+ * A file with the index of the last log entry that this member has applied and served. These
+ * entries are committed, so the member can serve them after a restart even if there is no leader to
+ * confirm that.
  *
- * <p>Written before an entry takes effect, and never synced: the end of the process loses nothing
- * of it, a crash of the machine some seconds. A file that cannot be read counts as missing.
+ * <p>The file contains a name and a version (8 bytes together), the index, and a CRC32C of these
+ * fields. It is written before an entry takes effect, and is never synced. So a crash of the
+ * process loses nothing, while a crash of the machine may lose some seconds. An unreadable file is
+ * treated as missing.
  */
 public final class AppliedIndexFile {
     private static final String FILE = "shown";
@@ -37,8 +39,8 @@ public final class AppliedIndexFile {
     }
 
     /**
-     * Returns the last entry whose effect was served before this start; empty if that is unknown.
-     * Blocks.
+     * Returns the index of the last entry that was served before this start, or empty if it is
+     * unknown. Blocks.
      */
     public synchronized OptionalLong before() throws IOException {
         if (!disk.names().contains(FILE)) {
@@ -53,7 +55,8 @@ public final class AppliedIndexFile {
                         && bytes.getInt(SIZE - Integer.BYTES) == crc(bytes);
         if (!recording) {
             LOG.warn(
-                    "{} cannot be read: durable state is served only when a leader is heard",
+                    "{} cannot be read, so this node serves its durable data only after it has"
+                            + " contact with a leader",
                     file());
             return OptionalLong.empty();
         }
@@ -61,17 +64,17 @@ public final class AppliedIndexFile {
         return OptionalLong.of(last);
     }
 
-    /** Records that the state has everything again that was served before this start. */
+    /** Records that the state again contains everything that was served before this start. */
     public void setRestored() {
         restored = true;
     }
 
-    /** Returns whether the state has everything again that was served before this start. */
+    /** Returns whether the state again contains everything that was served before this start. */
     public boolean isRestored() {
         return restored;
     }
 
-    /** Records the index from now on, as this member begins to serve its state. */
+    /** Starts to record the index. Call this when the member begins to serve its state. */
     public synchronized void begin() {
         recording = true;
         write();
@@ -94,8 +97,9 @@ public final class AppliedIndexFile {
         } catch (IOException e) {
             if (!failing) {
                 LOG.warn(
-                        "after a start without a majority this node will serve the state of now,"
-                                + " without later changes: {} cannot be written: {}",
+                        "{} cannot be written: {}. If this node restarts while the cluster has no"
+                                + " majority, it will serve its data without the changes made from"
+                                + " now on",
                         file(),
                         e.toString());
             }
@@ -122,7 +126,7 @@ public final class AppliedIndexFile {
         return (int) crc.getValue();
     }
 
-    /** Stops recording, as this member does not serve its state any more. */
+    /** Stops recording. Call this when the member no longer serves its state. */
     public synchronized void close() {
         recording = false;
         Disk.OpenFile file = openFile;
@@ -132,7 +136,7 @@ public final class AppliedIndexFile {
                 file.close();
             }
         } catch (IOException e) {
-            LOG.warn("closing {}: {}", file(), e.toString());
+            LOG.warn("could not close {}: {}", file(), e.toString());
         }
     }
 }

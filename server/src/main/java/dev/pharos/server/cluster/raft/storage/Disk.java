@@ -7,27 +7,32 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Folder in which a log lives, with the operations that the log needs, so that a test can make each
- * of them fail.
+ * The folder of a log, with the file operations that the log needs. It is an interface so that
+ * tests can make each operation fail.
  */
 public interface Disk {
     Path folder();
 
-    /** Returns the names of all files, in no order. Their existence is durable on return. */
+    /**
+     * Returns the names of all files, in no particular order. The folder is synced first, so that
+     * the listed files survive a crash.
+     */
     List<String> names() throws IOException;
 
     /**
-     * Opens a file, and creates it if it does not exist. The file's existence is not durable yet.
+     * Opens a file, and creates it if it does not exist. The folder is not synced, so a new file
+     * may be lost in a crash.
      *
-     * @throws LogException.Full if there is no disk space to create it
+     * @throws LogException.Full if there is no disk space to create the file
      */
     OpenFile open(String name) throws IOException;
 
-    /** Gives a file its final name, atomically. Durable on return. */
+    /** Renames a file atomically, and syncs the change to disk. */
     void rename(String from, String to) throws IOException;
 
     /**
-     * Deletes a file. Durable on return, so files vanish in the order in which they are deleted.
+     * Deletes a file, and syncs the change to disk. So even after a crash, deletions have taken
+     * effect in the order of the calls.
      */
     void delete(String name) throws IOException;
 
@@ -35,19 +40,20 @@ public interface Disk {
     interface OpenFile extends Closeable {
         long size() throws IOException;
 
-        /** Reads into the rest of the buffer, or as much as the file has. */
+        /** Reads until the buffer is full or the file ends. */
         void read(ByteBuffer into, long offset) throws IOException;
 
         /**
-         * Writes the rest of the buffer; a failure may leave a part of it in the file.
+         * Writes the remaining bytes of the buffer. After a failure, some of the bytes may be in
+         * the file.
          *
-         * @throws LogException.Full if there is no disk space for it
+         * @throws LogException.Full if the disk is full
          */
         void write(ByteBuffer from, long offset) throws IOException;
 
         void truncate(long size) throws IOException;
 
-        /** Makes content and size durable. */
+        /** Syncs the file's content and size to disk. */
         void sync() throws IOException;
     }
 }

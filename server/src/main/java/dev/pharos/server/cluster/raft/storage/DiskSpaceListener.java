@@ -1,8 +1,8 @@
 package dev.pharos.server.cluster.raft.storage;
 
 /**
- * Listener that hears when the disk is full, and when it has space again; durable writes should be
- * refused in between. Its methods may not block.
+ * A listener that is notified when the disk is full, and when it has space again. Durable writes
+ * should be refused between the two calls. The methods must not block.
  */
 public interface DiskSpaceListener {
     DiskSpaceListener NONE =
@@ -16,6 +16,6 @@ public interface DiskSpaceListener {
 
     void diskFull(LogException.Full full);
 
-    /** Called once for each call of {@link #diskFull}. */
+    /** Called when the disk has space again, once for each call of {@link #diskFull}. */
     void spaceAvailable();
 }

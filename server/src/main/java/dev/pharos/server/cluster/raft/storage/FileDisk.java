@@ -16,18 +16,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Folder in the file system. */
+/** A {@link Disk} that is a real folder in the file system. */
 public record FileDisk(Path folder, Histogram syncs) implements Disk {
-    /** Free space below which a failed write counts as one on a full disk. */
+    /** If a write fails while less than this much space is free, the disk is assumed to be full. */
     private static final long SPARE_BYTES = 64 << 10;
 
     /**
-     * Largest write in one call: the JDK keeps a buffer of that size outside the heap for each
-     * thread.
+     * The maximum number of bytes in one write call. The limit saves memory, because the JDK keeps
+     * an off-heap buffer of that size for each thread.
      */
     private static final int WRITE_BYTES = 256 << 10;
 
-    /** Returns this folder, and creates it if it does not exist. */
+    /** Returns the disk for a folder, and creates the folder if it does not exist. */
     public static FileDisk at(Path folder, Histogram syncs) throws IOException {
         Path absolute = folder.toAbsolutePath().normalize();
         make(absolute);
@@ -74,8 +74,8 @@ public record FileDisk(Path folder, Histogram syncs) implements Disk {
     }
 
     /**
-     * Recognizes a full disk by the system's message, which may be in any language, or by the free
-     * space.
+     * Returns whether a failure was caused by a full disk. It checks the system's error message,
+     * and also the free space, because the message may not be in English.
      */
     private static boolean isFull(Path path, IOException e, int wanted) {
         String message = String.valueOf(e.getMessage());

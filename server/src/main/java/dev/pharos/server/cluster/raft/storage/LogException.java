@@ -3,15 +3,15 @@ package dev.pharos.server.cluster.raft.storage;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Reason why the log has not made a change, or cannot be read. */
+/** Thrown when the log cannot make a change or cannot be read. */
 public abstract sealed class LogException extends IOException {
     private static final long serialVersionUID = 1;
 
-    /** Remedy for the operator when something durable is missing or damaged. */
+    /** The advice for the operator when durable data is missing or damaged. */
     public static final String REMEDY =
-            "Remedy: put the whole data folder back from a backup; or, when other nodes of the"
-                    + " cluster have the data, move this node's data folder away and start it"
-                    + " again";
+            "Remedy: if other nodes of the cluster have the data, move this node's data folder away"
+                    + " and start the node again. Otherwise restore the whole data folder from a"
+                    + " backup";
 
     private LogException(String message, Throwable cause) {
         super(message, cause);
@@ -21,7 +21,7 @@ public abstract sealed class LogException extends IOException {
         super(message);
     }
 
-    /** Full disk. Nothing was added, and the call may be repeated later. */
+    /** The disk is full. Nothing was added to the log, and the call may be retried later. */
     public static final class Full extends LogException {
         private static final long serialVersionUID = 1;
 
@@ -31,9 +31,11 @@ public abstract sealed class LogException extends IOException {
     }
 
     /**
-     * Failed disk: the log accepts no change until it is opened again. The interrupted write may be
-     * there then, or not. A second sync would be no proof: an operating system drops data that it
-     * could not sync, so the sync would succeed without it.
+     * The disk has failed, and the log accepts no changes until it is opened again. The interrupted
+     * write may or may not be in the log then.
+     *
+     * <p>A failed sync is not retried. The operating system drops data that it could not sync, so a
+     * second sync could succeed although the data is lost.
      */
     public static final class Failed extends LogException {
         private static final long serialVersionUID = 1;
@@ -43,7 +45,10 @@ public abstract sealed class LogException extends IOException {
         }
     }
 
-    /** Missing or damaged file. Without it, records that had been synced would be lost. */
+    /**
+     * A file of the log is missing or damaged. Continuing would lose records that were already
+     * synced.
+     */
     public static final class Damaged extends LogException {
         private static final long serialVersionUID = 1;
 

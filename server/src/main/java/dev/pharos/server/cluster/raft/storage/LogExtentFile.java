@@ -8,27 +8,29 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * File that says how far the log has reached at least, so that a segment which is missing, or
- * shorter than before, is noticed. It is written when a segment begins and when the log is cut at
- * either end, never for a batch; what came later may be torn.
+ * A file that records the minimum extent of the log, so that a missing or shortened segment is
+ * detected. It is written when a segment begins and when the log is truncated at either end. It is
+ * not written for each batch, so it does not protect later records.
  *
- * <p>Format: magic number (8 bytes), format version (4), era (4) and first index (8) of the last
- * segment, index of a record that has been synced (8), CRC32C of these (4); big-endian.
+ * <p>The file contains these big-endian fields: a magic number (8 bytes), the format version (4
+ * bytes), the era (4 bytes) and the first index (8 bytes) of the last segment, the index of a
+ * synced record (8 bytes), and a CRC32C of these fields (4 bytes).
  *
- * @param segment last segment; if the log has a later file, that has no record
- * @param index index of a synced record; one less than the segment's first if there was none
+ * @param segment the last segment. If a later segment file exists, it has no records.
+ * @param index the index of a synced record, or the segment's first index minus one if the segment
+ *     was empty
  */
 public record LogExtentFile(SegmentName segment, long index) {
     public static final String FILE = "reach";
     private static final String TEMPORARY = FILE + ".new";
     private static final int BYTES = 36;
-    private static final long MAGIC = 0x5048_4152_4f53_5243L; // PHAROSRC
+    private static final long MAGIC = 0x5048_4152_4f53_5243L; // "PHAROSRC" in ASCII
     private static final int FORMAT = 1;
 
     /**
-     * Reads the file of this folder.
+     * Reads the extent file, if the folder has one.
      *
-     * @throws LogException.Damaged if it is not as it was written
+     * @throws LogException.Damaged if the file is damaged
      */
     static Optional<LogExtentFile> read(Disk disk, List<String> files) throws IOException {
         if (!files.contains(FILE)) {
@@ -49,10 +51,10 @@ public record LogExtentFile(SegmentName segment, long index) {
             }
         }
         throw new LogException.Damaged(
-                disk.folder().resolve(FILE), 0, "this is not the extent of a log, format 1");
+                disk.folder().resolve(FILE), 0, "it is not a valid log extent file of format 1");
     }
 
-    /** Replaces the file, atomically. Durable on return. */
+    /** Replaces the file atomically, and syncs it to disk. */
     void write(Disk disk) throws IOException {
         try (Disk.OpenFile openFile = disk.open(TEMPORARY)) {
             openFile.truncate(0);
@@ -72,20 +74,20 @@ public record LogExtentFile(SegmentName segment, long index) {
     }
 
     /**
-     * Checks that the log has everything that this file knows of.
+     * Checks that the log reaches at least as far as this file says.
      *
-     * @param segments segments of the newest era, in order
+     * @param segments the segments of the newest era, in order
      */
     void require(Path folder, List<Segment> segments) throws LogException {
         Optional<Segment> last =
                 segments.isEmpty() ? Optional.empty() : Optional.of(segments.getLast());
         if (last.filter(found -> found.name().era() > segment.era()).isPresent()) {
-            return; // everything it knew of was given up by a reset
+            return; // A later reset has discarded all records that this file describes.
         }
         if (segments.stream().noneMatch(found -> found.name().equals(segment))) {
             throw new LogException.Damaged(
                     folder.resolve(segment.file()),
-                    "is missing: the log reached record " + index + " at least");
+                    "is missing: the log reached record " + index + " or later");
         }
         if (last.isPresent() && last.get().lastIndex() < index) {
             throw new LogException.Damaged(

@@ -5,9 +5,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Entries that were read last. For each heartbeat the library reads a whole entry to learn its
- * term: the last one of the log, or the last one of a follower that is away. An entry may have
- * megabytes. Thread: any.
+ * Caches the two log entries that were read most recently. For each heartbeat the library reads a
+ * whole entry just to get its term, and an entry may be megabytes in size. It reads either the last
+ * entry of the log, or the last entry that an unreachable follower has. Thread-safe.
  */
 final class RecentEntries {
     private volatile @Nullable LogEntry last;

@@ -5,13 +5,17 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * Header of a record in a segment: CRC32C of all that follows (4 bytes), length of the record (4),
- * index (8), place (4); big-endian. No header is all zeros, as indexes begin at 1.
+ * The header of a record in a segment. It consists of a CRC32C of the rest of the header and the
+ * record (4 bytes), the length (4 bytes), the index (8 bytes) and the place (4 bytes), all
+ * big-endian. A header is never all zeros, because indexes begin at 1.
  *
- * @param length length of the record without its header
- * @param place number of records of the same batch before this one. Of a batch that was not synced
- *     any part may reach the disk, also the end without the beginning. But a batch is written only
- *     when all before it are synced, so the place tells a torn tail from damage in the middle.
+ * <p>The place distinguishes an unfinished last write (a torn tail) from damage in the middle of
+ * the log. Any part of an unsynced batch may reach the disk, even its end without its beginning.
+ * But a batch is written only after all earlier batches are synced. So if a record of a later batch
+ * follows an unreadable record, the log is damaged.
+ *
+ * @param length the length of the record without its header
+ * @param place the position of the record within its batch, starting at 0
  */
 public record RecordHeader(int length, long index, int place) {
     public static final int BYTES = 20;
@@ -27,13 +31,19 @@ public record RecordHeader(int length, long index, int place) {
         return frame.putInt(0, (int) checksum.getValue());
     }
 
-    /** Decodes a header at the buffer's position. It may be anything, as nothing is checked. */
+    /**
+     * Decodes the header at the buffer's position without checking it, so the result may be
+     * garbage.
+     */
     static RecordHeader peek(ByteBuffer bytes) {
         int at = bytes.position() + CHECKSUM_BYTES;
         return new RecordHeader(bytes.getInt(at), bytes.getLong(at + 4), bytes.getInt(at + 12));
     }
 
-    /** Returns the record of this index if the buffer has exactly that one, undamaged. */
+    /**
+     * Decodes a record. The result is empty unless the buffer contains exactly one undamaged record
+     * with the given index.
+     */
     static Optional<byte[]> decode(ByteBuffer bytes, long index) {
         if (bytes.remaining() < BYTES) {
             return Optional.empty();
@@ -47,7 +57,7 @@ public record RecordHeader(int length, long index, int place) {
         return Optional.of(record);
     }
 
-    /** Returns whether the checksum of the record at the buffer's position is right. */
+    /** Returns whether the record at the buffer's position has a correct checksum. */
     boolean isWhole(ByteBuffer bytes) {
         CRC32C checksum = new CRC32C();
         int covered = BYTES - CHECKSUM_BYTES + length;
@@ -55,7 +65,7 @@ public record RecordHeader(int length, long index, int place) {
         return bytes.getInt(bytes.position()) == (int) checksum.getValue();
     }
 
-    /** Returns the size of header and record. Unit: bytes. */
+    /** Returns the size of the record including its header, in bytes. */
     long size() {
         return BYTES + (long) length;
     }

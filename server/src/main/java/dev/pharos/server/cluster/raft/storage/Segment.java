@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Segment file of the log: header, records without gaps, and zeros to its end. The file is filled
- * with zeros some way ahead of its records, as syncing data within a file takes half the time of
- * syncing a file that grows.
+ * One segment file of the log. It contains a header, consecutive records, and then zeros up to its
+ * end. Space for future records is filled with zeros in advance, because a sync takes half as long
+ * if the file does not grow.
  *
- * <p>Thread: one writer; any number of readers during an append, none during {@link
- * #truncateAfter}.
+ * <p>Only one thread may write. Any number of threads may read during an append, but no thread may
+ * read during {@link #truncateAfter}.
  */
 final class Segment implements Closeable {
     private static final String TEMPORARY = ".new";
@@ -23,12 +23,12 @@ final class Segment implements Closeable {
     private final Path path;
     private final Disk.OpenFile openFile;
 
-    /** Offset of each record, and after the last one that of the next. */
+    /** The offset of each record, followed by the offset at which the next record will begin. */
     private int[] offsets;
 
     /**
-     * Number of records. Written last, so that a thread that has read it may read as many offsets,
-     * and one more.
+     * The number of records. An append sets it last, so a thread that has read it can safely read
+     * the first {@code count + 1} offsets.
      */
     private volatile int count;
 
@@ -46,7 +46,10 @@ final class Segment implements Closeable {
         this.torn = scan.isTorn();
     }
 
-    /** Creates a file with a header and no record. It gets its name when the header is durable. */
+    /**
+     * Creates a segment that has a header and no records. The file gets its final name only after
+     * the header is synced.
+     */
     static Segment create(Disk disk, SegmentName name) throws IOException {
         String unborn = name.file() + TEMPORARY;
         try (Disk.OpenFile openFile = disk.open(unborn)) {
@@ -70,7 +73,10 @@ final class Segment implements Closeable {
         }
     }
 
-    /** Returns whether the process ended while it created this file. */
+    /**
+     * Returns whether this is a temporary file, which remains if the process ends while it creates
+     * a file.
+     */
     static boolean isTemporary(String file) {
         return file.endsWith(TEMPORARY);
     }
@@ -91,20 +97,22 @@ final class Segment implements Closeable {
         return count == 0;
     }
 
-    /** Returns the index of the last record; one less than the first index if there is none. */
+    /**
+     * Returns the index of the last record, or the first index minus one if the segment is empty.
+     */
     long lastIndex() {
         return name.firstIndex() + count - 1;
     }
 
-    /** Returns where the last record ends. Unit: bytes. */
+    /** Returns the byte offset at which the last record ends. */
     long end() {
         return offsets[count];
     }
 
     /**
-     * Writes a batch and syncs it.
+     * Writes a batch of records and syncs it.
      *
-     * @throws LogException.Full if there is no disk space; then nothing of the batch is in the file
+     * @throws LogException.Full if the disk is full. No part of the batch remains in the file then.
      */
     void append(List<byte[]> records, int reservedBytes) throws IOException {
         int grown = count + records.size();
@@ -116,7 +124,7 @@ final class Segment implements Closeable {
         try {
             openFile.write(batch, end());
         } catch (LogException.Full e) {
-            truncate(); // else a shorter batch could leave the rest of this one behind it
+            truncate(); // Otherwise leftovers could remain behind a later, shorter batch.
             throw e;
         }
         openFile.sync();
@@ -151,15 +159,15 @@ final class Segment implements Closeable {
         return record.get();
     }
 
-    /** Removes the records after this index, durably. */
+    /** Removes the records after this index, and syncs the change to disk. */
     void truncateAfter(long index) throws IOException {
         count = Math.toIntExact(index - name.firstIndex() + 1);
         truncate();
     }
 
     /**
-     * Removes what follows the last record: the rest of a batch that was never synced, or records
-     * that the next segment supersedes.
+     * Removes any data after the last valid record. Such data is either part of a batch that was
+     * never synced, or records that the next segment has replaced.
      *
      * @return whether there was anything to remove
      */

@@ -14,15 +14,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Log of records, numbered without gaps, in segment files of one folder. A call that returns has
- * made its change durable. After a failure of the disk no change is accepted, so that a record
- * which was not synced is never acknowledged later; a full disk is not such a failure.
+ * A log of consecutively numbered records, stored as segment files in one folder. A change is
+ * safely on disk when its call returns. After a disk failure the log accepts no more changes, so
+ * that an unsynced record is never acknowledged later. A full disk does not count as a disk
+ * failure.
  *
- * <p>Effect of a call that did not return: of an append, records from the beginning of its batch;
- * of a cut at either end, a part of it; of a reset, all or nothing.
+ * <p>If a crash interrupts a call, its effect depends on the operation. An append may have stored
+ * the first records of its batch. A truncation may be partly done. A reset is either complete or
+ * has no effect.
  *
- * <p>Thread: one at a time changes, any may read meanwhile. Neither may be interrupted: a channel
- * closes when its thread is interrupted.
+ * <p>Only one thread at a time makes changes, and any thread may read concurrently. These threads
+ * must not be interrupted, because an interrupt closes the file channel.
  */
 public final class SegmentLog implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentLog.class);
@@ -31,33 +33,40 @@ public final class SegmentLog implements Closeable {
     private final SegmentLogSettings settings;
 
     /**
-     * Read lock: to read records. Write lock: to change which files and records there are. Not held
-     * while a batch is synced.
+     * Readers hold the read lock. The write lock is held to add or remove segments, and to remove
+     * records. No lock is held while a batch is synced.
      */
     private final ReadWriteLock structure = new ReentrantReadWriteLock();
 
-    /** Oldest first; never empty once the log is open. */
+    /** The segments, oldest first. The list is never empty once the log is open. */
     private final List<Segment> segments = new ArrayList<>();
 
     private boolean usable = true;
-    private IOException failure = new IOException("a change was not finished");
+    private IOException failure = new IOException("an earlier change to the log did not finish");
 
     private SegmentLog(Disk disk, SegmentLogSettings settings) {
         this.disk = disk;
         this.settings = settings;
     }
 
-    /** Receives the records while a log is opened, which reads all of them anyway. */
+    /**
+     * Receives the records while a log is opened. This costs no extra reads, because opening checks
+     * all records anyway.
+     */
     public interface RecordVisitor {
-        /** Receives one record, in no order. The buffer may be used only during the call. */
+        /**
+         * Receives one record. Records come in no particular order. The buffer is valid only during
+         * the call.
+         */
         void record(long index, ByteBuffer bytes) throws IOException;
     }
 
     /**
-     * Opens the log of this folder, or a new one whose first record will have index 1.
+     * Opens the log in this folder. If there is no log, it creates a log whose first record will
+     * have index 1.
      *
-     * @param syncs records how long the disk takes
-     * @throws LogException.Damaged if something is missing that had been synced
+     * @param syncs the histogram that records the duration of syncs
+     * @throws LogException.Damaged if data that had been synced is missing
      */
     public static SegmentLog open(
             Path folder, SegmentLogSettings settings, Histogram syncs, RecordVisitor visitor)
@@ -96,9 +105,10 @@ public final class SegmentLog implements Closeable {
             begin();
         }
         SegmentName last = segments.getLast().name();
-        // Not by equals, which the JVM generates at its first call: 15 ms of each start.
+        // Use compareTo, because the JVM generates a record's equals() at its first call, which
+        // would add 15 ms to each start.
         if (extent.filter(known -> known.segment().compareTo(last) == 0).isEmpty()) {
-            writeExtent(); // the process ended while it created a segment
+            writeExtent(); // The process ended while it was creating a segment.
         }
         truncateTails();
         for (String file : files) {
@@ -110,8 +120,8 @@ public final class SegmentLog implements Closeable {
     }
 
     /**
-     * Begins a new log. If there is one already, the file that says how far it reached has been
-     * lost.
+     * Begins a new log when there is no extent file. Fails if the folder already has a log with
+     * records, because the extent file has then been lost.
      */
     private void begin() throws IOException {
         SegmentName first = new SegmentName(1, 1);
@@ -123,11 +133,11 @@ public final class SegmentLog implements Closeable {
         if (only.name().compareTo(first) != 0 || !only.isEmpty()) {
             throw new LogException.Damaged(
                     disk.folder().resolve(LogExtentFile.FILE),
-                    "is missing beside a log: it says how far the log reached");
+                    "is missing beside a log, so Pharos cannot check that the log is complete");
         }
     }
 
-    /** Records how far the log reaches. Durable on return. */
+    /** Writes the current extent of the log to the extent file, and syncs it. */
     private void writeExtent() throws IOException {
         Segment last = segments.getLast();
         new LogExtentFile(last.name(), last.lastIndex()).write(disk);
@@ -138,17 +148,20 @@ public final class SegmentLog implements Closeable {
         for (Segment segment : segments) {
             if (segment.truncateTail() && segment.equals(last)) {
                 LOG.warn(
-                        "log tail cut: file={} offset={} lastIndex={}; it was part of a"
-                                + " write that did not finish and was not acknowledged",
+                        "log tail cut: file={} offset={} lastIndex={}; the removed data belonged to"
+                                + " an unfinished write that was never acknowledged",
                         last.path(),
                         last.end(),
                         last.lastIndex());
             }
         }
-        last.sync(); // the process may have been killed between its last write and the sync
+        last.sync(); // The process may have been killed between its last write and the sync.
     }
 
-    /** Returns the index of the oldest record, or that of the next one if there is none. */
+    /**
+     * Returns the index of the oldest record. If the log is empty, it returns the index that the
+     * next record will get.
+     */
     public long firstIndex() {
         structure.readLock().lock();
         try {
@@ -159,8 +172,8 @@ public final class SegmentLog implements Closeable {
     }
 
     /**
-     * Returns the index of the newest durable record; one less than the first index if there is
-     * none.
+     * Returns the index of the newest synced record, or the first index minus one if the log is
+     * empty.
      */
     public long lastIndex() {
         structure.readLock().lock();
@@ -172,10 +185,10 @@ public final class SegmentLog implements Closeable {
     }
 
     /**
-     * Returns the record of this index; empty if it does not exist, was given up, or is not durable
-     * yet.
+     * Returns the record with this index, or empty if it does not exist, was removed, or is not
+     * synced yet.
      *
-     * @throws LogException.Damaged if it is not as it was written
+     * @throws LogException.Damaged if the record is damaged
      */
     public Optional<byte[]> read(long index) throws IOException {
         structure.readLock().lock();
@@ -192,9 +205,9 @@ public final class SegmentLog implements Closeable {
     }
 
     /**
-     * Appends records as one batch: one write and one sync.
+     * Appends records as one batch, with one write and one sync.
      *
-     * @throws LogException.Full if there is no disk space; the same batch may be tried again
+     * @throws LogException.Full if the disk is full. The same batch may be retried.
      */
     public synchronized void append(List<byte[]> records) throws LogException {
         if (!records.isEmpty()) {
@@ -211,7 +224,9 @@ public final class SegmentLog implements Closeable {
         return addSegment();
     }
 
-    /** Lets further records go to a new segment, so that all earlier ones can be given up. */
+    /**
+     * Starts a new segment for further records, so that all earlier records can be removed later.
+     */
     public synchronized void beginSegment() throws LogException {
         if (!segments.getLast().isEmpty()) {
             change(this::addSegment);
@@ -231,7 +246,10 @@ public final class SegmentLog implements Closeable {
         return segment;
     }
 
-    /** Creates a new last segment. It gets no record before the extent of the log includes it. */
+    /**
+     * Creates a new last segment. The extent file is updated to name the segment before any record
+     * is written to it.
+     */
     private Segment create(SegmentName name) throws IOException {
         Segment segment = Segment.create(disk, name);
         try {
@@ -245,8 +263,9 @@ public final class SegmentLog implements Closeable {
     }
 
     /**
-     * Gives up records before this index, by whole segments, so the first index may stay below it.
-     * If these are all records, the next one has this index.
+     * Removes the records before this index. Only whole segments are deleted, so some of these
+     * records may remain. If the index is after the last record, the log is emptied and the next
+     * record gets this index.
      */
     public synchronized void truncateBefore(long index) throws LogException {
         if (index > lastIndex() && index > firstIndex()) {
@@ -262,20 +281,26 @@ public final class SegmentLog implements Closeable {
                 });
     }
 
-    /** Keeps the recorded extent if the disk is full: it is still true. */
+    /**
+     * Updates the extent file. If the disk is full, the old file is kept, because it is still a
+     * valid minimum.
+     */
     private void writeExtentIfSpace() throws IOException {
         try {
             writeExtent();
         } catch (LogException.Full e) {
-            LOG.debug("the recorded extent of the log stays as it is: {}", e.getMessage());
+            LOG.debug(
+                    "could not update the extent file of the log, so the old file is kept: {}",
+                    e.getMessage());
         }
     }
 
     /**
-     * Gives up the records after this index. Later ones go to a new segment, which supersedes them.
-     * No file is cut in place before that, as a crash may keep any part of such a cut.
+     * Removes the records after this index. A new segment is created first, which overrides the
+     * removed records and receives all further records. Only then is the old file truncated,
+     * because a crash can leave a truncation partly done.
      *
-     * @throws LogException.Full if there is no disk space; the call may be repeated
+     * @throws LogException.Full if the disk is full. The call may be retried.
      */
     public synchronized void truncateAfter(long index) throws LogException {
         if (index >= lastIndex()) {
@@ -308,13 +333,14 @@ public final class SegmentLog implements Closeable {
     }
 
     /**
-     * Gives up all records; the next one has this index.
+     * Removes all records. The next record will get the given index.
      *
-     * @throws LogException.Full if there is no disk space; the call may be repeated
+     * @throws LogException.Full if the disk is full. The call may be retried.
      */
     public synchronized void reset(long nextIndex) throws LogException {
         if (nextIndex < 1) {
-            throw new IllegalArgumentException("nextIndex: " + nextIndex + " (expected: from 1)");
+            throw new IllegalArgumentException(
+                    "nextIndex: " + nextIndex + " (expected: at least 1)");
         }
         changeStructure(
                 () -> {
@@ -346,8 +372,8 @@ public final class SegmentLog implements Closeable {
     }
 
     /**
-     * Makes a change. A failure that may leave it half done, also an error in the program, ends all
-     * further changes.
+     * Makes a change. If a failure may have left the change half done, the log rejects all further
+     * changes. This includes failures caused by bugs.
      */
     private void change(Change change) throws LogException {
         if (!usable) {
@@ -366,7 +392,7 @@ public final class SegmentLog implements Closeable {
         }
     }
 
-    /** Closes the files. All records are kept; a change after this fails. */
+    /** Closes the files. All records are kept, and any later change fails. */
     @Override
     public synchronized void close() throws IOException {
         structure.writeLock().lock();

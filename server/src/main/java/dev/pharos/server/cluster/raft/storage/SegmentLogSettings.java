@@ -1,10 +1,10 @@
 package dev.pharos.server.cluster.raft.storage;
 
 /**
- * Settings of the segment files.
+ * The settings of the segment files.
  *
- * @param segmentBytes size beyond which a new segment is begun. A batch is never split, so one that
- *     is larger has a segment of its own
+ * @param segmentBytes the size at which a new segment is started. A batch is never split, so a
+ *     larger batch gets its own segment.
  */
 public record SegmentLogSettings(int segmentBytes) {
     public SegmentLogSettings {
@@ -14,7 +14,7 @@ public record SegmentLogSettings(int segmentBytes) {
         }
     }
 
-    /** Returns how far a file is filled with zeros ahead of its records; see {@link Segment}. */
+    /** Returns how many bytes a {@link Segment} fills with zeros in advance. */
     int reservedBytes() {
         return Math.min(128 << 10, segmentBytes / 8);
     }

@@ -24,11 +24,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Log storage of the Raft library in segment files. The library stops its node for good when a
- * write is refused, so only a failed disk leads to a refusal, and nothing that was refused is
- * acknowledged. On a full disk the library's disk thread waits here until there is space.
+ * Stores the Raft library's log in segment files.
  *
- * <p>Thread: the library's disk thread writes, any of its threads reads.
+ * <p>The library stops its node permanently when a write is refused. So this class refuses a write
+ * only if the disk has failed, and a refused write is never acknowledged. If the disk is only full,
+ * the library's disk thread waits here until there is space.
+ *
+ * <p>Only the library's disk thread writes. Any thread of the library may read.
  */
 public final class SegmentLogStorage implements LogStorage {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
@@ -89,7 +91,7 @@ public final class SegmentLogStorage implements LogStorage {
     /**
      * Opens the log.
      *
-     * @throws UncheckedIOException with one line that says what is wrong with it
+     * @throws UncheckedIOException if the log cannot be opened, with a one-line reason
      */
     @Override
     public boolean init(LogStorageOptions options) {
@@ -118,8 +120,8 @@ public final class SegmentLogStorage implements LogStorage {
     }
 
     /**
-     * Reports the members before and after an entry that changed them; the library wants to know
-     * each such entry.
+     * Reports a membership change to the library, with the members before and after the change. The
+     * library needs to know all such entries in the log.
      */
     private static void reportMembers(LogEntry entry, ConfigurationManager configurations) {
         Configuration now = new Configuration(entry.getPeers(), entry.getLearners());
@@ -130,7 +132,7 @@ public final class SegmentLogStorage implements LogStorage {
         configurations.add(new ConfigurationEntry(entry.getId(), now, before));
     }
 
-    /** Also ends a wait for disk space, whose write is then refused. */
+    /** Closes the log. If a write is waiting for disk space, it stops waiting and is refused. */
     @Override
     public void shutdown() {
         Opened last = opened;
@@ -140,7 +142,7 @@ public final class SegmentLogStorage implements LogStorage {
             try {
                 last.log.close();
             } catch (IOException e) {
-                LOG.warn("the log was not closed: {}", e.toString());
+                LOG.warn("could not close the replicated log: {}", e.toString());
             }
         }
     }
@@ -167,8 +169,8 @@ public final class SegmentLogStorage implements LogStorage {
             }
             return entry.orElse(null);
         } catch (IOException e) {
-            LOG.error("entry {} cannot be read: {}", index, e.getMessage());
-            return null; // the library then stops its node
+            LOG.error("log entry {} cannot be read: {}", index, e.getMessage());
+            return null; // The library will stop its node.
         }
     }
 
@@ -184,7 +186,7 @@ public final class SegmentLogStorage implements LogStorage {
         return appendEntries(List.of(entry)) == 1;
     }
 
-    /** Appends all entries or none. */
+    /** Appends either all of the entries or none of them. */
     @Override
     public int appendEntries(List<LogEntry> entries) {
         Opened now = opened;
@@ -194,7 +196,11 @@ public final class SegmentLogStorage implements LogStorage {
         long index = entries.getFirst().getId().getIndex();
         long expected = now.log.lastIndex() + 1;
         if (index != expected) {
-            LOG.error("entry {} cannot be appended (expected: {})", index, expected);
+            LOG.error(
+                    "log entry {} cannot be appended because it is out of order (expected: entry"
+                            + " {})",
+                    index,
+                    expected);
             return 0;
         }
         List<byte[]> records = entries.stream().map(now.codec.encoder()::encode).toList();
@@ -217,7 +223,8 @@ public final class SegmentLogStorage implements LogStorage {
     }
 
     /**
-     * Begins a new segment, and returns the last index that the earlier ones may have. Thread: any.
+     * Starts a new segment, and returns the highest index that the earlier segments may contain.
+     * Thread-safe.
      */
     public long beginSegment() throws IOException {
         Opened now = opened;
@@ -237,7 +244,10 @@ public final class SegmentLogStorage implements LogStorage {
         return now;
     }
 
-    /** A read that began before the removal keeps its entry in the cache that is dropped here. */
+    /**
+     * Removes entries, and then replaces the cache. A concurrent read can put a removed entry only
+     * into the old cache, which is discarded.
+     */
     private boolean remove(Change removal) {
         boolean isDone = change(removal);
         recent = new RecentEntries();
@@ -253,7 +263,9 @@ public final class SegmentLogStorage implements LogStorage {
             timed(change, now.log);
             return true;
         } catch (LogException.Full e) {
-            LOG.error("durable writes wait for disk space: {}", e.getMessage());
+            LOG.error(
+                    "the disk is full, so durable writes are waiting for space: {}",
+                    e.getMessage());
             diskSpace.diskFull(e);
             return changeWhenThereIsRoom(change, now);
         } catch (LogException e) {

@@ -7,21 +7,23 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * Name of a segment, which says which part of the log the file has. The header at the beginning of
- * the file repeats it: magic number (8 bytes), format version (4), era (4), first index (8), CRC32C
- * of these (4); big-endian.
+ * The name of a segment file, which says which part of the log the file contains.
  *
- * @param era incremented by each {@link SegmentLog#reset}, so that a new log replaces the old one
- *     in one step: files of an earlier era are leftovers
- * @param firstIndex index of the first record
+ * <p>The file's header repeats the name. It consists of a magic number (8 bytes), the format
+ * version (4 bytes), the era (4 bytes), the first index (8 bytes), and a CRC32C of these fields (4
+ * bytes), all big-endian.
+ *
+ * @param era a counter that each {@link SegmentLog#reset} increments. Files of an earlier era are
+ *     obsolete, so a new log replaces the old log in one step.
+ * @param firstIndex the index of the first record
  */
 public record SegmentName(int era, long firstIndex) implements Comparable<SegmentName> {
     public static final int HEADER_BYTES = 28;
-    private static final long MAGIC = 0x5048_4152_4f53_4c47L; // PHAROSLG
+    private static final long MAGIC = 0x5048_4152_4f53_4c47L; // "PHAROSLG" in ASCII
     private static final int FORMAT = 1;
     private static final Pattern FILE = Pattern.compile("(\\d{9})-(\\d{18})\\.log");
 
-    /** Parses the name of a file; empty if it is not a segment. */
+    /** Parses a file name. The result is empty if it is not the name of a segment. */
     public static Optional<SegmentName> parse(String file) {
         Matcher matcher = FILE.matcher(file);
         if (!matcher.matches()) {

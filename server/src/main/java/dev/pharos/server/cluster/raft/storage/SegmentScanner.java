@@ -8,10 +8,16 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Reads a segment from front to back, and finds out what follows its last complete record: zeros
- * that were reserved; a torn tail, of which nothing was acknowledged; or damage in the middle, if
- * there is a record of a later batch, in this file or the next one. A batch is written only when
- * all before it are synced, so in the last case a synced record is lost, and the file is refused.
+ * Reads a segment from beginning to end, and determines what follows its last complete record.
+ * There are three cases:
+ *
+ * <ul>
+ *   <li>Zeros follow. They are space that was reserved in advance.
+ *   <li>An unfinished write follows (a torn tail). None of it was acknowledged.
+ *   <li>A record of a later batch follows, in this file or in the next file. A batch is written
+ *       only after all earlier batches are synced, so a synced record has been lost. The file is
+ *       rejected as damaged.
+ * </ul>
  */
 final class SegmentScanner {
     private static final int WINDOW_BYTES = 256 << 10;
@@ -26,10 +32,10 @@ final class SegmentScanner {
     private int count;
 
     /**
-     * Segment to read.
+     * A segment to read.
      *
-     * @param next the segment after it, which supersedes what this one has from that one's first
-     *     index on
+     * @param next the following segment. Its records replace any records with the same or a higher
+     *     index in this segment.
      */
     record Part(SegmentName name, Optional<SegmentName> next, SegmentLog.RecordVisitor visitor) {}
 
@@ -43,10 +49,11 @@ final class SegmentScanner {
     }
 
     /**
-     * Reads all records.
+     * Reads all records of a segment.
      *
-     * @param part the segment, the one after it, and the visitor of its records
-     * @throws LogException.Damaged if the file does not belong to its name, or lacks a record
+     * @param part the segment, the following segment, and the visitor for the records
+     * @throws LogException.Damaged if the header does not match the file name, or a record is
+     *     missing
      */
     static SegmentScanner of(Disk.OpenFile openFile, Part part, Path path) throws IOException {
         SegmentName name = part.name();
@@ -54,7 +61,7 @@ final class SegmentScanner {
         SegmentScanner scan = new SegmentScanner(openFile, name, part.visitor());
         if (!scan.bytesAt(0, SegmentName.HEADER_BYTES).equals(name.header())) {
             throw new LogException.Damaged(
-                    path, 0, "this is not the header of a segment, format 1");
+                    path, 0, "the file does not begin with a valid segment header of format 1");
         }
         long limit = next.map(SegmentName::firstIndex).orElse(Long.MAX_VALUE);
         while (scan.nextIndex() < limit && scan.step()) {}
@@ -64,7 +71,7 @@ final class SegmentScanner {
         }
         if (proof.isPresent()) {
             String problem =
-                    "record %d cannot be read, but %s, which is later, can"
+                    "record %d cannot be read, although later data is readable (%s)"
                             .formatted(scan.nextIndex(), proof.get());
             throw new LogException.Damaged(path, scan.end(), problem);
         }
@@ -83,7 +90,7 @@ final class SegmentScanner {
         return size;
     }
 
-    /** Returns whether anything but zeros follows the last record. */
+    /** Returns whether any non-zero bytes follow the last record. */
     boolean isTorn() throws IOException {
         for (long at = end(); at < size; at++) {
             if (bytesAt(at, 1).get() != 0) {
@@ -118,7 +125,10 @@ final class SegmentScanner {
         return true;
     }
 
-    /** Looks for a record of a later batch, which proves that the expected one is lost. */
+    /**
+     * Looks for a record of a later batch. Such a record proves that the next expected record was
+     * synced and has been lost.
+     */
     private Optional<RecordHeader> findLaterBatch() throws IOException {
         long indexMax = nextIndex() + (size - end()) / RecordHeader.BYTES;
         for (long at = end(); at < size; at++) {
@@ -131,7 +141,9 @@ final class SegmentScanner {
         return Optional.empty();
     }
 
-    /** Returns the header at this offset if it is wanted and its record is complete. */
+    /**
+     * Returns the header at this offset, if it matches {@code wanted} and its record is complete.
+     */
     private Optional<RecordHeader> frameAt(long offset, Predicate<RecordHeader> wanted)
             throws IOException {
         ByteBuffer bytes = bytesAt(offset, RecordHeader.BYTES);
@@ -149,7 +161,7 @@ final class SegmentScanner {
                 : Optional.empty();
     }
 
-    /** Returns that many bytes, or as many as there are. */
+    /** Returns {@code length} bytes at the offset, or fewer bytes if the file ends earlier. */
     private ByteBuffer bytesAt(long offset, int length) throws IOException {
         int available = (int) Math.min(length, size - offset);
         if (offset < windowOffset || offset + available > windowOffset + window.limit()) {

@@ -17,13 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Term of this member, and its vote in that term. File format: 8 bytes of name and version, the
- * term, the vote as length and text, CRC32C of all before.
+ * Stores this member's term, and its vote in that term. The file contains a name and a version (8
+ * bytes together), the term, the vote as length and text, and a CRC32C of these fields.
  *
- * <p>Fails: the library ignores a failed write when it steps down to a new term. So {@link #flush}
- * must be called before anything leaves this node; it throws until the newest term and vote are
- * durable. A full disk has no other effect. After any other failure every call throws, and the
- * owner is notified.
+ * <p>Call {@link #flush} before this node sends any Raft message, because the library ignores a
+ * failed write when it steps down to a new term. That method throws until the newest term and vote
+ * are on disk. A full disk has no other effect. After any other failure, every call throws and the
+ * listener is notified.
  */
 public final class VoteStorage implements RaftMetaStorage {
     public static final String FILE = "votes";
@@ -31,7 +31,7 @@ public final class VoteStorage implements RaftMetaStorage {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
     private static final byte[] HEAD = "PHVOTE\0\1".getBytes(UTF_8);
 
-    /** Offset of the vote's text from the end of the head. */
+    /** The offset of the vote's text, counted from the end of {@link #HEAD}. */
     private static final int VOTE_AT = Long.BYTES + Integer.BYTES;
 
     private static final int FILE_MAX = 1 << 16;
@@ -43,15 +43,16 @@ public final class VoteStorage implements RaftMetaStorage {
     private boolean full;
     private @Nullable IOException failure;
 
-    /** Whether the file has the present term and vote. */
+    /** Whether the file contains the current term and vote. */
     private volatile boolean durable = true;
 
     /**
-     * Observers of the writes of votes.
+     * The listeners for writes of the vote file.
      *
-     * @param diskSpace notified when there is no disk space for it; repeats the write
-     * @param failed notified when the node must stop
-     * @param writes measures how long they take
+     * @param diskSpace the listener that is notified when the disk is full. It must retry the
+     *     write.
+     * @param failed the callback for any other failure, after which the node must stop
+     * @param writes the timer that measures how long the writes take
      */
     public record Listener(
             DiskSpaceListener diskSpace, Consumer<IOException> failed, WriteTimer writes) {}
@@ -63,7 +64,10 @@ public final class VoteStorage implements RaftMetaStorage {
         this.votedFor = votedFor;
     }
 
-    /** Writes the file of a member that has never voted. Order: before all other files. */
+    /**
+     * Writes the file for a member that has never voted. Call this before any other file of the
+     * member is created.
+     */
     public static void create(Disk disk) throws IOException {
         write(disk, 0, PeerId.emptyPeer());
     }
@@ -71,7 +75,7 @@ public final class VoteStorage implements RaftMetaStorage {
     /**
      * Reads the file.
      *
-     * @throws IOException with one line that says what is wrong with it
+     * @throws IOException if the file is damaged, with a one-line reason
      */
     public static VoteStorage open(Disk disk, Listener listener) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(FILE_MAX);
@@ -92,7 +96,9 @@ public final class VoteStorage implements RaftMetaStorage {
         return new VoteStorage(disk, listener, term, vote);
     }
 
-    /** Sets the vote, and makes it durable; writes nothing if it already is. Blocks. */
+    /**
+     * Sets the term and the vote, and writes them to disk unless they are already saved. Blocks.
+     */
     synchronized void persist(long newTerm, PeerId vote) throws IOException {
         if (newTerm != term || !vote.equals(votedFor)) {
             durable = false;
@@ -103,17 +109,18 @@ public final class VoteStorage implements RaftMetaStorage {
     }
 
     /**
-     * Returns whether a message of this term can be handled without writing a vote, or waiting for
-     * such a write. Never blocks.
+     * Returns whether a message of this term can be handled without writing the vote file or
+     * waiting for such a write. Never blocks.
      */
     public boolean knows(long heard) {
-        return heard <= term && durable; // in this order: a new term is not durable at first
+        // Read the term first: persist() clears durable before it sets the term.
+        return heard <= term && durable;
     }
 
     /**
-     * Makes the newest vote durable.
+     * Writes the newest term and vote to disk, unless they are already saved.
      *
-     * @throws LogException.Full if there is no disk space for it now
+     * @throws LogException.Full if the disk is full
      */
     public void flush() throws IOException {
         if (!durable) {
@@ -135,7 +142,8 @@ public final class VoteStorage implements RaftMetaStorage {
             if (!full) {
                 full = true;
                 LOG.error(
-                        "this member sends nothing until its vote can be written: {}",
+                        "the disk is full, so this member sends no Raft messages until it can save"
+                                + " its vote: {}",
                         e.getMessage());
                 listener.diskSpace().diskFull(e);
             }
@@ -151,7 +159,7 @@ public final class VoteStorage implements RaftMetaStorage {
         durable = true;
         if (full) {
             full = false;
-            LOG.info("the vote has been written");
+            LOG.info("the vote has been saved, so this member sends Raft messages again");
             listener.diskSpace().spaceAvailable();
         }
         if (!votedFor.isEmpty()) {
@@ -193,7 +201,7 @@ public final class VoteStorage implements RaftMetaStorage {
             persist(newTerm, vote);
             return true;
         } catch (LogException.Full _) {
-            return false; // the library then neither asks for votes nor grants one
+            return false; // The library then neither requests nor grants votes.
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -222,7 +230,7 @@ public final class VoteStorage implements RaftMetaStorage {
         return new IOException(
                 "the votes in "
                         + file
-                        + " are damaged, and a guess could make this node vote twice"
-                        + " (remedy: restore the data folder from a backup, or start it empty)");
+                        + " are damaged. Without them this node could vote twice. Restore the data"
+                        + " folder from a backup, or start the node with an empty data folder");
     }
 }
