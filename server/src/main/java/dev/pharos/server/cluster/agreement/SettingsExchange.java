@@ -110,15 +110,7 @@ final class SettingsExchange {
 
     private static ByteReader open(byte[] message) {
         ByteReader in = new ByteReader(message);
-        int version = in.int32();
-        if (version != VERSION) {
-            throw in.broken(
-                    "a settings message with format version "
-                            + version
-                            + " (expected: "
-                            + VERSION
-                            + ")");
-        }
+        in.expectVersion("a settings message", VERSION);
         return in;
     }
 }

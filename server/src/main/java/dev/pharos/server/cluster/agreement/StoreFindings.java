@@ -35,11 +35,10 @@ final class StoreFindings {
     /** Returns a finding for each other member that refuses to use its configured store. */
     static List<Finding> refusedOthers(ClusterObservation observation) {
         List<Finding> all = new ArrayList<>();
+        var others =
+                observation.reportingOthers().stream().flatMap(seed -> seed.details().stream());
         Optional<StoreMark> confirmed =
-                Stream.concat(
-                                observation.own().details().stream(),
-                                observation.reportingOthers().stream()
-                                        .flatMap(seed -> seed.details().stream()))
+                Stream.concat(observation.own().details().stream(), others)
                         .map(details -> details.store().mark())
                         .filter(StoreMark::isConfirmed)
                         .findFirst();

@@ -19,7 +19,6 @@ import dev.pharos.core.access.User;
 import dev.pharos.core.command.Subject;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.memory.ImmutableTreeMap;
-import java.util.Optional;
 
 /** Binary format of accounts and the audit trail. */
 final class AccessCodec implements SubjectCodec<AccessCommand, AccessView> {
@@ -96,11 +95,8 @@ final class AccessCodec implements SubjectCodec<AccessCommand, AccessView> {
             case REMOVE_USER -> new RemoveUser(in.text(), author, atMillis);
             case CREATE_FIRST_ADMIN -> new CreateFirstAdmin(in.text(), in.text(), author, atMillis);
             case GRANT_ROLE -> new GrantRole(in.text(), in.text(), author, atMillis);
-            case REVOKE_ROLE -> {
-                String role = in.text();
-                Optional<String> user = in.optional(ByteReader::text);
-                yield new RevokeRole(role, user, author, atMillis);
-            }
+            case REVOKE_ROLE ->
+                    new RevokeRole(in.text(), in.optional(ByteReader::text), author, atMillis);
             case GRANT_PERMISSION -> new GrantPermission(permission(in), author, atMillis);
             case REVOKE_PERMISSION -> new RevokePermission(permission(in), author, atMillis);
             case SET_SIGNING_KEY -> new SetSigningKey(in.text(), author, atMillis);

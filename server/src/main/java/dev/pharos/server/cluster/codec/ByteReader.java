@@ -89,7 +89,7 @@ public final class ByteReader {
         try {
             return Enum.valueOf(constants, name);
         } catch (IllegalArgumentException _) {
-            throw broken("an unknown " + constants.getSimpleName());
+            throw broken("an unknown " + constants.getSimpleName() + " named " + name);
         }
     }
 
@@ -107,13 +107,27 @@ public final class ByteReader {
     }
 
     public NavigableMap<String, String> texts() {
+        return map(ByteReader::word, ByteReader::word);
+    }
+
+    /** Reads a map that {@link ByteWriter#map} has written. */
+    public <K extends Comparable<K>, V> NavigableMap<K, V> map(
+            Function<ByteReader, K> key, Function<ByteReader, V> value) {
         int count = size("map");
-        NavigableMap<String, String> values = new TreeMap<>();
+        NavigableMap<K, V> values = new TreeMap<>();
         for (int i = 0; i < count; i++) {
-            String key = word();
-            values.put(key, word());
+            values.put(key.apply(this), value.apply(this));
         }
         return values;
+    }
+
+    /** Reads the format version of a message, and throws unless it is the expected version. */
+    public void expectVersion(String what, int expected) {
+        int version = int32();
+        if (version != expected) {
+            throw broken(
+                    what + " with format version " + version + " (expected: " + expected + ")");
+        }
     }
 
     /**

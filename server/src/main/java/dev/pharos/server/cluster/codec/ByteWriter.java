@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Writes fields to a growing array. Numbers are big-endian. A text is written as its length,
@@ -55,12 +56,7 @@ public final class ByteWriter {
     }
 
     public void texts(Map<String, String> values) {
-        int32(values.size());
-        values.forEach(
-                (key, value) -> {
-                    text(key);
-                    text(value);
-                });
+        map(values, ByteWriter::text, ByteWriter::text);
     }
 
     /** Returns the number of bytes written so far. */
@@ -81,5 +77,30 @@ public final class ByteWriter {
             bytes = ByteBuffer.allocate(Math.max(needed, doubled)).put(bytes.flip());
         }
         return bytes;
+    }
+
+    /** Writes the number of entries, followed by the key and the value of each entry. */
+    public <K, V> void map(
+            Map<K, V> values, BiConsumer<ByteWriter, K> key, BiConsumer<ByteWriter, V> value) {
+        int32(values.size());
+        for (Map.Entry<K, V> entry : values.entrySet()) {
+            key.accept(this, entry.getKey());
+            value.accept(this, entry.getValue());
+        }
+    }
+
+    /** Returns the bytes that {@code fields} writes. */
+    public static byte[] encode(Consumer<ByteWriter> fields) {
+        ByteWriter out = new ByteWriter();
+        fields.accept(out);
+        return out.toBytes();
+    }
+
+    /** Returns a one-byte kind, followed by the bytes that {@code fields} writes. */
+    public static byte[] encode(int kind, Consumer<ByteWriter> fields) {
+        ByteWriter out = new ByteWriter();
+        out.int8(kind);
+        fields.accept(out);
+        return out.toBytes();
     }
 }

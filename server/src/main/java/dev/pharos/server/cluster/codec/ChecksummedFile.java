@@ -150,9 +150,15 @@ public record ChecksummedFile(Path file, Kind kind) {
         }
     }
 
-    private static int checksum(byte[] part) {
+    /** Returns the CRC32C of the bytes. */
+    public static int checksum(byte[] bytes) {
+        return checksum(ByteBuffer.wrap(bytes));
+    }
+
+    /** Returns the CRC32C of the remaining bytes, and moves the buffer's position to its end. */
+    public static int checksum(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
-        crc.update(part);
+        crc.update(bytes);
         return (int) crc.getValue();
     }
 }

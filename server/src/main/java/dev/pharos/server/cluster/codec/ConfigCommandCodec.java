@@ -23,11 +23,8 @@ import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.config.Replacements;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Binary format of commands for configurations and namespaces. */
 final class ConfigCommandCodec {
@@ -124,9 +121,9 @@ final class ConfigCommandCodec {
                 out.int64(keepBytes);
                 out.int64(keepSize);
             }
-            case LimitCapacity(Capacity.Scope subject, Capacity.Update update, _) -> {
+            case LimitCapacity(Capacity.Scope scope, Capacity.Update update, _) -> {
                 out.int8(LIMIT_CAPACITY);
-                subject(out, subject);
+                scope(out, scope);
                 update(out, update);
             }
         }
@@ -150,7 +147,7 @@ final class ConfigCommandCodec {
                     new CreateNamespace(namespace(in), in.text(), in.text(), in.int64());
             case UPDATE_NAMESPACE -> namespaceUpdate(in);
             case REMOVE_NAMESPACE -> new RemoveNamespace(namespace(in), in.int64());
-            case LIMIT_CAPACITY -> new LimitCapacity(subject(in), update(in), in.int64());
+            case LIMIT_CAPACITY -> new LimitCapacity(scope(in), update(in), in.int64());
             case TRIM_HISTORY -> new TrimHistory(in.int64(), in.int64(), in.int64());
             default -> throw in.broken("a configuration command of the unknown type " + type);
         };
@@ -177,20 +174,13 @@ final class ConfigCommandCodec {
     }
 
     private static void write(ByteWriter out, ChangeSet set) {
-        out.each(
-                set.expected().entrySet(),
-                (to, expected) -> {
-                    ConfigFields.key(to, expected.getKey());
-                    to.text(expected.getValue());
-                });
+        out.map(set.expected(), ConfigFields::key, ByteWriter::text);
         out.each(set.steps(), (to, step) -> write(to, (ConfigCommand) step));
         out.int64(set.publication());
     }
 
     private static ChangeSet changeSet(ByteReader in) {
-        SortedMap<ConfigKey, String> expected = new TreeMap<>();
-        in.each(one -> Map.entry(ConfigFields.key(one), one.text()))
-                .forEach(one -> expected.put(one.getKey(), one.getValue()));
+        SortedMap<ConfigKey, String> expected = in.map(ConfigFields::key, ByteReader::text);
         return new ChangeSet(expected, in.each(ConfigCommandCodec::step), in.int64(), in.int64());
     }
 
@@ -241,11 +231,9 @@ final class ConfigCommandCodec {
     }
 
     static ConfigMetadata metadata(ByteReader in) {
-        Optional<String> app = in.optional(ByteReader::word);
-        Optional<List<String>> tags = in.optional(i -> i.each(ByteReader::word));
         return new ConfigMetadata(
-                app,
-                tags,
+                in.optional(ByteReader::word),
+                in.optional(tags -> tags.each(ByteReader::word)),
                 in.optional(ByteReader::text),
                 in.optional(ByteReader::text),
                 in.optional(ByteReader::text),
@@ -274,16 +262,16 @@ final class ConfigCommandCodec {
         };
     }
 
-    static void subject(ByteWriter out, Capacity.Scope subject) {
+    static void scope(ByteWriter out, Capacity.Scope scope) {
         out.int8(
-                switch (subject.kind()) {
+                switch (scope.kind()) {
                     case GROUP -> OF_GROUP;
                     case NAMESPACE -> OF_NAMESPACE;
                 });
-        out.text(subject.name());
+        out.text(scope.name());
     }
 
-    static Capacity.Scope subject(ByteReader in) {
+    static Capacity.Scope scope(ByteReader in) {
         int kind = in.int8();
         return new Capacity.Scope(
                 switch (kind) {

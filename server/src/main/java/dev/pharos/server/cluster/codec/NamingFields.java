@@ -1,10 +1,12 @@
 package dev.pharos.server.cluster.codec;
 
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
+import dev.pharos.server.spi.NodeAddress;
 
-/** Binary format of service names, instances and instance addresses. */
+/** Binary format of service names, instances, and the ids and addresses of nodes. */
 public final class NamingFields {
     private NamingFields() {}
 
@@ -50,5 +52,22 @@ public final class NamingFields {
 
     public static Instance.Address address(ByteReader in) {
         return new Instance.Address(in.text(), in.int32(), in.word());
+    }
+
+    public static void node(ByteWriter out, NodeId node) {
+        out.text(node.value());
+    }
+
+    public static NodeId node(ByteReader in) {
+        return new NodeId(in.text());
+    }
+
+    public static void nodeAddress(ByteWriter out, NodeAddress address) {
+        out.text(address.host());
+        out.int32(address.port());
+    }
+
+    public static NodeAddress nodeAddress(ByteReader in) {
+        return new NodeAddress(in.text(), in.int32());
     }
 }

@@ -23,7 +23,6 @@ import dev.pharos.core.naming.PersistentCommand.UpdateService;
 import dev.pharos.core.naming.ServiceDefinition;
 import dev.pharos.core.naming.ServiceDefinition.Selector;
 import java.util.NavigableMap;
-import java.util.TreeMap;
 
 /**
  * Binary format of the commands for services, persistent instances, operator overrides and naming
@@ -180,22 +179,11 @@ final class PersistentCommandCodec {
 
     static void overrides(
             ByteWriter out, NavigableMap<Instance.Address, InstanceOverride> overrides) {
-        out.int32(overrides.size());
-        overrides.forEach(
-                (address, override) -> {
-                    NamingFields.address(out, address);
-                    override(out, override);
-                });
+        out.map(overrides, NamingFields::address, PersistentCommandCodec::override);
     }
 
     static NavigableMap<Instance.Address, InstanceOverride> overrides(ByteReader in) {
-        NavigableMap<Instance.Address, InstanceOverride> overrides = new TreeMap<>();
-        int count = in.int32();
-        for (int i = 0; i < count; i++) {
-            Instance.Address address = NamingFields.address(in);
-            overrides.put(address, override(in));
-        }
-        return overrides;
+        return in.map(NamingFields::address, PersistentCommandCodec::override);
     }
 
     static void definition(ByteWriter out, ServiceDefinition definition) {
@@ -205,26 +193,15 @@ final class PersistentCommandCodec {
         out.text(definition.selector().expression());
         // Each cluster name is written twice: as the map key and inside the cluster. The reader
         // builds the map from the keys.
-        out.int32(definition.clusters().size());
-        definition
-                .clusters()
-                .forEach(
-                        (name, cluster) -> {
-                            out.text(name);
-                            cluster(out, cluster);
-                        });
+        out.map(definition.clusters(), ByteWriter::text, PersistentCommandCodec::cluster);
     }
 
     static ServiceDefinition definition(ByteReader in) {
         float threshold = (float) in.float64(); // Lossless: the value was a float.
         NavigableMap<String, String> metadata = in.texts();
         Selector selector = new Selector(in.text(), in.text());
-        NavigableMap<String, InstanceCluster> clusters = new TreeMap<>();
-        int count = in.int32();
-        for (int i = 0; i < count; i++) {
-            String name = in.text();
-            clusters.put(name, cluster(in));
-        }
+        NavigableMap<String, InstanceCluster> clusters =
+                in.map(ByteReader::text, PersistentCommandCodec::cluster);
         return new ServiceDefinition(threshold, metadata, selector, clusters);
     }
 

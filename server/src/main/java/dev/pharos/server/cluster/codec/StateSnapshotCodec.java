@@ -134,7 +134,7 @@ public final class StateSnapshotCodec {
                 case VIEW -> views.add(view(in));
                 case ROW -> history.add(row(in));
                 case NAMESPACE -> namespaces.add(profile(in));
-                case CAPACITY -> capacities.put(ConfigCommandCodec.subject(in), capacity(in));
+                case CAPACITY -> capacities.put(ConfigCommandCodec.scope(in), capacity(in));
                 case SERVICE -> services.add(service(in));
                 case SETTING -> settings.put(PersistentCommandCodec.setting(in), in.text());
                 case RECEIPT -> receipt = new PublicationReceipt(in.int64(), in.flag());
@@ -283,7 +283,7 @@ public final class StateSnapshotCodec {
 
     private static void capacity(ByteWriter out, Map.Entry<Capacity.Scope, Capacity> one) {
         Capacity capacity = one.getValue();
-        ConfigCommandCodec.subject(out, one.getKey());
+        ConfigCommandCodec.scope(out, one.getKey());
         out.int32(capacity.quota());
         out.int32(capacity.contentMax());
         out.int32(capacity.aggregatesMax());

@@ -16,10 +16,7 @@ public interface SubjectCodec<C extends Command<?>, V> {
     /** Encodes the parts of a snapshot and passes them to a consumer. */
     record Parts(Consumer<byte[]> to) {
         public <T> void add(int kind, BiConsumer<ByteWriter, T> fields, T value) {
-            ByteWriter out = new ByteWriter();
-            out.int8(kind);
-            fields.accept(out, value);
-            to.accept(out.toBytes());
+            to.accept(ByteWriter.encode(kind, out -> fields.accept(out, value)));
         }
     }
 

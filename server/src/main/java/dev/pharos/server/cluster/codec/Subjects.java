@@ -65,8 +65,7 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
                 .orElseThrow(
                         () ->
                                 new IllegalArgumentException(
-                                        "no codec is registered for the command "
-                                                + command.getClass()));
+                                        "no codec is registered for " + command.getClass()));
     }
 
     SubjectCodec<?, ?> ofType(int type, ByteReader in) {

@@ -1,7 +1,6 @@
 package dev.pharos.server.cluster.codec;
 
 import dev.pharos.core.command.Subject;
-import dev.pharos.core.model.Namespace;
 import dev.pharos.core.webhook.DeliveryStatus;
 import dev.pharos.core.webhook.HistoryCursor;
 import dev.pharos.core.webhook.Webhook;
@@ -174,7 +173,7 @@ final class WebhookCodec implements SubjectCodec<WebhookCommand, WebhookView> {
                 in.constant(Webhook.Format.class),
                 in.text(),
                 in.each(from -> from.constant(WebhookEvent.Kind.class)),
-                in.each(WebhookCodec::namespace),
+                in.each(ConfigCommandCodec::namespace),
                 in.constant(Webhook.Language.class));
     }
 
@@ -204,7 +203,7 @@ final class WebhookCodec implements SubjectCodec<WebhookCommand, WebhookView> {
                 in.text(),
                 in.constant(WebhookEvent.Type.class),
                 in.int64(),
-                in.optional(WebhookCodec::namespace),
+                in.optional(ConfigCommandCodec::namespace),
                 in.texts());
     }
 
@@ -216,9 +215,5 @@ final class WebhookCodec implements SubjectCodec<WebhookCommand, WebhookView> {
 
     private static Transition transition(ByteReader in) {
         return new Transition(in.text(), in.flag(), in.optional(WebhookCodec::event));
-    }
-
-    private static Namespace namespace(ByteReader in) {
-        return Namespace.ofId(in.word());
     }
 }

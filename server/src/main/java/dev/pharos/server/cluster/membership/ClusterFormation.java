@@ -235,20 +235,16 @@ sealed interface ClusterFormation {
                             .with(filled.get().seed()));
         }
         ClusterFindings findings = new ClusterFindings(observation);
+        Optional<Finding> incomplete =
+                observation
+                        .seedList()
+                        .incompleteReason()
+                        .map(why -> FindingKind.LIST_INCOMPLETE.at(ClusterFindings.CLUSTER, why));
         Optional<Finding> mistake =
                 counted.stream()
                         .flatMap(seed -> findings.differentList(seed).stream())
                         .findFirst()
-                        .or(
-                                () ->
-                                        observation
-                                                .seedList()
-                                                .incompleteReason()
-                                                .map(
-                                                        reason ->
-                                                                FindingKind.LIST_INCOMPLETE.at(
-                                                                        ClusterFindings.CLUSTER,
-                                                                        reason)))
+                        .or(() -> incomplete)
                         .or(() -> findings.duplicate(counted));
         if (mistake.isPresent()) {
             return new Waiting(mistake.get());

@@ -5,6 +5,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.NodeReport;
 import dev.pharos.server.cluster.report.NodeTrouble;
+import dev.pharos.server.cluster.report.SeedStatus;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /**
  * Executes the maintenance commands that operators send to this node, such as a leader transfer or
@@ -167,12 +169,7 @@ public final class ClusterMaintenance implements Maintenance {
     public Optional<String> majorityWarning() {
         ClusterObservation observation = membership.currentStatus().observation();
         List<NodeId> voters = observation.own().voters();
-        long others =
-                voters.stream()
-                        .flatMap(voter -> observation.findNode(voter).stream())
-                        .flatMap(seed -> seed.report().stream())
-                        .filter(report -> report.trouble().equals(NodeTrouble.NONE))
-                        .count();
+        long others = troubles(observation).filter(NodeTrouble.NONE::equals).count();
         if (membership.removedReason().isPresent()
                 || !voters.contains(observation.self().id())
                 || others > voters.size() / 2) {
@@ -192,10 +189,7 @@ public final class ClusterMaintenance implements Maintenance {
         ClusterObservation observation = membership.currentStatus().observation();
         List<NodeId> voters = observation.own().voters();
         List<NodeTrouble> running =
-                voters.stream()
-                        .flatMap(voter -> observation.findNode(voter).stream())
-                        .flatMap(seed -> seed.report().stream())
-                        .map(NodeReport::trouble)
+                troubles(observation)
                         .filter(other -> other.kind() != NodeTrouble.Kind.LOG)
                         .toList();
         return voters.contains(observation.self().id())
@@ -219,5 +213,12 @@ public final class ClusterMaintenance implements Maintenance {
 
     private static FaultException refused(String cause, String remedy) {
         return FaultException.unavailable(cause, remedy);
+    }
+
+    /** Returns the trouble of each other voter that has a valid report. */
+    private static Stream<NodeTrouble> troubles(ClusterObservation observation) {
+        return observation.own().voters().stream()
+                .flatMap(voter -> observation.findNode(voter).flatMap(SeedStatus::report).stream())
+                .map(NodeReport::trouble);
     }
 }

@@ -435,8 +435,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     private Optional<RaftStatus> status() {
-        ConsensusGroup now = group;
-        return now == null ? Optional.empty() : now.status();
+        return Optional.ofNullable(group).flatMap(ConsensusGroup::status);
     }
 
     private ClusterObservation observe() {

@@ -4,6 +4,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
+import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.finding.FindingException;
@@ -13,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -124,13 +124,7 @@ public final class ClusterStateFile {
         ByteWriter out = new ByteWriter();
         out.text(content.stage.name());
         out.optional(content.cluster, ByteWriter::text);
-        out.each(
-                content.known.entrySet(),
-                (each, one) -> {
-                    each.text(one.getKey().value());
-                    each.text(one.getValue().host());
-                    each.int32(one.getValue().port());
-                });
+        out.map(content.known, NamingFields::node, NamingFields::nodeAddress);
         return out.toBytes();
     }
 
@@ -145,22 +139,10 @@ public final class ClusterStateFile {
     }
 
     private static Content decode(ByteReader in) {
-        Stage stage = stage(in);
+        Stage stage = in.constant(Stage.class);
         Optional<String> cluster = in.optional(ByteReader::text);
-        TreeMap<NodeId, NodeAddress> known = new TreeMap<>();
-        in.each(one -> Map.entry(new NodeId(one.text()), new NodeAddress(one.text(), one.int32())))
-                .forEach(one -> known.put(one.getKey(), one.getValue()));
+        var known = in.<NodeId, NodeAddress>map(NamingFields::node, NamingFields::nodeAddress);
         in.end();
         return new Content(stage, cluster, known);
-    }
-
-    private static Stage stage(ByteReader in) {
-        String name = in.text();
-        for (Stage stage : Stage.values()) {
-            if (stage.name().equals(name)) {
-                return stage;
-            }
-        }
-        throw in.broken("the unknown stage " + name);
     }
 }

@@ -70,7 +70,10 @@ record ListCheck(
             list = reader.read();
         } catch (IOException e) {
             return new ListPreview(
-                    membership.voters().stream().map(this::staying).sorted(byAddress()).toList(),
+                    membership.voters().stream()
+                            .map(this::staying)
+                            .sorted(Comparator.comparing(Node::address))
+                            .toList(),
                     List.of(e.getMessage() + "; the nodes would keep their previous list"));
         }
         List<String> mistakes = new ArrayList<>();
@@ -113,20 +116,16 @@ record ListCheck(
             }
         }
         staying.keySet().forEach(voter -> nodes.add(staying(voter)));
-        nodes.sort(byAddress());
+        nodes.sort(Comparator.comparing(Node::address));
         mistakes.addAll(countMistakes(staying.keySet(), joining));
         return new ListPreview(nodes, mistakes);
-    }
-
-    private static Comparator<Node> byAddress() {
-        return Comparator.comparing(Node::address);
     }
 
     /**
      * Finds the member at an address, even if the list uses a different name for the member's host.
      */
     private Optional<NodeId> findMember(NodeAddress address) {
-        Optional<NodeId> there = status(address).flatMap(SeedStatus::id);
+        Optional<NodeId> there = observation.findAt(address).flatMap(SeedStatus::id);
         if (there.isPresent()) {
             return there.filter(membership.voters()::contains);
         }
@@ -140,12 +139,6 @@ record ListCheck(
                 || (one.port() == other.port()
                         && !Collections.disjoint(
                                 resolver.addresses(one.host()), resolver.addresses(other.host())));
-    }
-
-    private Optional<SeedStatus> status(NodeAddress address) {
-        return observation.seeds().stream()
-                .filter(seed -> seed.seed().address().equals(address))
-                .findFirst();
     }
 
     private Stream<NodeAddress> addresses(NodeId member) {
@@ -163,22 +156,17 @@ record ListCheck(
         if (seed.isDnsName() && resolver.addresses(seed.address().host()).isEmpty()) {
             return Optional.of("the name " + seed.address().host() + " resolves to no address");
         }
-        Optional<SeedStatus> status = status(seed.address());
+        Optional<SeedStatus> status = observation.findAt(seed.address());
         return status.flatMap(one -> MembershipChange.levelObstacle(one, membership))
                 .map(finding -> finding.cause() + "; " + finding.remedy())
                 .or(() -> status.flatMap(this::refusal));
     }
 
     private Optional<String> refusal(SeedStatus seed) {
+        String problem = seed.seed().address() + " cannot join: " + seed.problem() + "; ";
         return new ClusterFindings(observation)
                 .specialRemedies(List.of(seed))
-                .map(
-                        remedy ->
-                                seed.seed().address()
-                                        + " cannot join: "
-                                        + seed.problem()
-                                        + "; "
-                                        + remedy);
+                .map(remedy -> problem + remedy);
     }
 
     /**
@@ -187,7 +175,8 @@ record ListCheck(
      */
     private Optional<String> changedPeerPort(SeedNode seed) {
         int listed = seed.peerPort(timing.portOffset());
-        return status(seed.address())
+        return observation
+                .findAt(seed.address())
                 .filter(now -> now.reached() || observation.isSelf(now))
                 .map(now -> now.seed().peerPort(timing.portOffset()))
                 .filter(port -> port != listed)
@@ -197,9 +186,8 @@ record ListCheck(
                                         + " runs with the peer port "
                                         + port
                                         + ", not "
-                                        + listed
-                                        + "; correct its entry, or stop the node before you change"
-                                        + " the port");
+                                        + listed)
+                .map(text -> text + "; correct its entry, or stop the node first");
     }
 
     private Node staying(NodeId member) {
@@ -209,7 +197,8 @@ record ListCheck(
 
     private Node joining(NodeAddress address, Optional<NodeId> replaced) {
         String when =
-                status(address)
+                observation
+                        .findAt(address)
                         .filter(SeedStatus::isTried)
                         .map(
                                 seed ->

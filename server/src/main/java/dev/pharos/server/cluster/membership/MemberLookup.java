@@ -3,6 +3,7 @@ package dev.pharos.server.cluster.membership;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.spi.cluster.PeerLink;
 import dev.pharos.server.spi.cluster.SeedNode;
 import dev.pharos.server.spi.cluster.SeedNodes;
@@ -46,12 +47,7 @@ final class MemberLookup {
             out.int32(VERSION);
             out.flag(hasLeader);
             out.flag(knowsAsker);
-            out.each(
-                    members.entrySet(),
-                    (each, member) -> {
-                        each.text(member.getKey().value());
-                        each.text(member.getValue().toString());
-                    });
+            out.map(members, NamingFields::node, (to, entry) -> to.text(entry.toString()));
             return out.toBytes();
         }
 
@@ -61,25 +57,12 @@ final class MemberLookup {
          */
         static Answer decode(byte[] message) {
             ByteReader in = new ByteReader(message);
-            int version = in.int32();
-            if (version != VERSION) {
-                throw in.broken(
-                        "a member list with format version "
-                                + version
-                                + " (expected: "
-                                + VERSION
-                                + ")");
-            }
-            boolean hasLeader = in.flag();
-            boolean knowsAsker = in.flag();
-            Map<NodeId, SeedNode> members = new TreeMap<>();
-            in.each(one -> Map.entry(new NodeId(one.text()), entry(one.text())))
-                    .forEach(one -> members.put(one.getKey(), one.getValue()));
-            return new Answer(hasLeader, knowsAsker, members);
+            in.expectVersion("a member list", VERSION);
+            return new Answer(in.flag(), in.flag(), in.map(NamingFields::node, Answer::entry));
         }
 
-        private static SeedNode entry(String text) {
-            return SeedNodes.parse(text, "a member", 0).seeds().getFirst();
+        private static SeedNode entry(ByteReader in) {
+            return SeedNodes.parse(in.text(), "a member", 0).seeds().getFirst();
         }
     }
 

@@ -53,6 +53,12 @@ sealed interface MembershipChange {
         private boolean has(NodeId node) {
             return voters.contains(node);
         }
+
+        private boolean has(SeedStatus seed) {
+            return seed.id()
+                    .map(voters::contains)
+                    .orElse(known.containsValue(seed.seed().address()));
+        }
     }
 
     static Optional<MembershipChange> next(ClusterObservation observation, Membership membership) {
@@ -61,18 +67,14 @@ sealed interface MembershipChange {
                 .filter(seed -> levelObstacle(seed, membership).isEmpty())
                 .map(seed -> addition(observation, membership, seed))
                 .findFirst()
-                .or(
-                        () ->
-                                unlisted(observation, membership).stream()
-                                        .findFirst()
-                                        .filter(
-                                                voter ->
-                                                        removalObstacle(
-                                                                        observation,
-                                                                        membership,
-                                                                        voter)
-                                                                .isEmpty())
-                                        .map(Remove::new));
+                .or(() -> removal(observation, membership));
+    }
+
+    private static Optional<Remove> removal(ClusterObservation observation, Membership membership) {
+        return unlisted(observation, membership).stream()
+                .findFirst()
+                .filter(voter -> removalObstacle(observation, membership, voter).isEmpty())
+                .map(Remove::new);
     }
 
     /**
@@ -80,16 +82,14 @@ sealed interface MembershipChange {
      * made yet.
      */
     static List<Finding> obstacles(ClusterObservation observation, Membership membership) {
-        return Stream.concat(
-                        newcomers(observation, membership)
-                                .flatMap(seed -> levelObstacle(seed, membership).stream()),
-                        unlisted(observation, membership).stream()
-                                .limit(1)
-                                .flatMap(
-                                        voter ->
-                                                removalObstacle(observation, membership, voter)
-                                                        .stream()))
-                .toList();
+        Stream<Finding> additions =
+                newcomers(observation, membership)
+                        .flatMap(one -> levelObstacle(one, membership).stream());
+        Optional<Finding> removal =
+                unlisted(observation, membership).stream()
+                        .findFirst()
+                        .flatMap(voter -> removalObstacle(observation, membership, voter));
+        return Stream.concat(additions, removal.stream()).toList();
     }
 
     /**
@@ -125,13 +125,7 @@ sealed interface MembershipChange {
         List<SeedNodes> seeds = reachableLists(observation, membership);
         return observation.seeds().stream()
                 .filter(seed -> isListed(seeds, seed.seed().address()))
-                .filter(
-                        seed ->
-                                !seed.id()
-                                        .map(membership::has)
-                                        .orElse(
-                                                membership.known.containsValue(
-                                                        seed.seed().address())));
+                .filter(seed -> !membership.has(seed));
     }
 
     /** Returns the seed lists of all reachable members. */
@@ -216,13 +210,9 @@ sealed interface MembershipChange {
         if (seeds.size() <= membership.voters.size() / 2) {
             return List.of();
         }
+        SeedList list = observation.seedList();
         return membership.voters.stream()
-                .filter(
-                        voter ->
-                                !mayReturn(
-                                        observation.seedList(),
-                                        membership,
-                                        observation.reaches(voter)))
+                .filter(voter -> !mayReturn(list, membership, observation.reaches(voter)))
                 .filter(voter -> isUnlisted(observation, membership, seeds, voter))
                 .sorted(Comparator.comparing(observation::reaches))
                 .toList();

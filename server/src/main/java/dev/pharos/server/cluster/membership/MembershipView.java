@@ -87,15 +87,14 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
                         .mapToLong(RaftStatus::term)
                         .max()
                         .orElse(0);
-        return nodes.stream()
-                .map(
-                        node ->
-                                node.status()
-                                        .filter(status -> status.role() == RaftRole.LEADER)
-                                        .filter(status -> status.term() < newest)
-                                        .map(status -> node.withStatus(status.withUnknownRole()))
-                                        .orElse(node))
-                .toList();
+        return nodes.stream().map(node -> withoutStaleRole(node, newest)).toList();
+    }
+
+    private static Node withoutStaleRole(Node node, long newestTerm) {
+        return node.status()
+                .filter(status -> status.role() == RaftRole.LEADER && status.term() < newestTerm)
+                .map(status -> node.withStatus(status.withUnknownRole()))
+                .orElse(node);
     }
 
     private static Node own(ClusterObservation observation, NodeAddress address) {

@@ -53,7 +53,7 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
             new Phrase("as node {node} sees it, {cause}", "从节点 {node} 看，{cause}");
     private static final Phrase COUNT =
             new Phrase(
-                    "{here} of {all} members reached, {needed} needed",
+                    "{here} of {all} reached, {needed} needed",
                     "{all} 个节点中 {here} 个可达，至少需要 {needed} 个");
     private static final Phrase DETAILED = new Phrase("{text}: {details}", "{text}：{details}");
     private static final Phrase ELECTION = new Phrase("an election is in progress", "正在选举");
@@ -78,6 +78,8 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
 
     static Explanation explain(MembershipStatus membership) {
         boolean isNone = membership.content().stage() == Stage.NONE;
+        ClusterObservation observation = membership.observation();
+        boolean isVoter = observation.own().voters().contains(observation.self().id());
         return switch (membership.formation()) {
             case ClusterFormation.Refuse no -> new Explanation(no.finding(), 0);
             case ClusterFormation.Waiting waiting when isNone ->
@@ -97,13 +99,7 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
                     ClusterFormation.AwaitStability _,
                     ClusterFormation.Found _,
                     ClusterFormation.Join _ ->
-                    membership
-                                    .observation()
-                                    .own()
-                                    .voters()
-                                    .contains(membership.observation().self().id())
-                            ? ofMember(membership)
-                            : ofNonVoter(membership);
+                    isVoter ? ofMember(membership) : ofNonVoter(membership);
         };
     }
 
@@ -127,26 +123,11 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
     private static Finding notAdded(MembershipStatus membership) {
         String cluster = membership.content().cluster().orElse("");
         List<SeedStatus> members =
-                membership.observation().seeds().stream()
-                        .filter(
-                                seed ->
-                                        seed.report()
-                                                .filter(
-                                                        report ->
-                                                                seed.id()
-                                                                        .filter(
-                                                                                report.voters()
-                                                                                        ::contains)
-                                                                        .isPresent())
-                                                .isPresent())
-                        .toList();
+                membership.observation().seeds().stream().filter(SeedStatus::isVoter).toList();
         boolean isLed =
                 members.stream()
                         .flatMap(seed -> seed.report().flatMap(NodeReport::status).stream())
-                        .anyMatch(
-                                status ->
-                                        status.leader().isPresent()
-                                                || status.role() == RaftRole.LEADER);
+                        .anyMatch(now -> now.leader().isPresent() || now.role() == RaftRole.LEADER);
         return members.isEmpty() || isLed
                 ? FindingKind.NOT_ADDED.at(
                         PLACE,
@@ -181,10 +162,7 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
         }
         List<NodeAddress> starting =
                 observation.seeds().stream()
-                        .filter(
-                                seed ->
-                                        seed.reached()
-                                                && seed.id().filter(voters::contains).isPresent())
+                        .filter(seed -> seed.reached() && voters.stream().anyMatch(seed::isOf))
                         .filter(seed -> seed.report().flatMap(NodeReport::status).isEmpty())
                         .map(seed -> seed.seed().address())
                         .toList();
@@ -266,25 +244,19 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
 
     private static Optional<SeedStatus> findStatus(MembershipStatus membership, NodeId node) {
         NodeAddress known = membership.content().known().get(node);
-        return membership
-                .observation()
+        ClusterObservation observation = membership.observation();
+        return observation
                 .findNode(node)
-                .or(
-                        () ->
-                                membership.observation().seeds().stream()
-                                        .filter(s -> s.seed().address().equals(known))
-                                        .findFirst());
+                .or(() -> Optional.ofNullable(known).flatMap(observation::findAt));
     }
 
     private static Phrase describe(MembershipStatus membership, NodeId node) {
         Optional<SeedStatus> found = findStatus(membership, node);
         if (found.isEmpty()) {
             NodeAddress known = membership.content().known().get(node);
+            Phrase unknown = new Phrase("a member at an unknown address", "地址未知的成员");
             return new Phrase("{node} not reached", "{node} 无法连接")
-                    .with(
-                            known != null
-                                    ? known
-                                    : new Phrase("a member at an unknown address", "地址未知的成员"));
+                    .with(known != null ? known : unknown);
         }
         SeedStatus seed = found.get();
         return isEmptied(membership, node)

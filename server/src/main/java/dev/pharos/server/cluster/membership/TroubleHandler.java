@@ -15,7 +15,6 @@ import dev.pharos.server.spi.finding.Findings;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -106,18 +105,13 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
         }
         ClusterView.Cluster cluster = view.now();
         if (cluster.findAnswering().isEmpty() && removedReason().isEmpty()) {
-            String others =
-                    cluster.nodes().stream()
-                            .filter(node -> !node.equals(cluster.ownNode()))
-                            .map(
-                                    node ->
-                                            "; "
-                                                    + node.address()
-                                                    + ": "
-                                                    + (node.problem().isEmpty()
-                                                            ? "it has no leader"
-                                                            : node.problem()))
-                            .collect(Collectors.joining());
+            StringBuilder others = new StringBuilder();
+            for (ClusterView.Node node : cluster.nodes()) {
+                if (!node.equals(cluster.ownNode())) {
+                    String problem = node.problem().isEmpty() ? "it has no leader" : node.problem();
+                    others.append("; ").append(node.address()).append(": ").append(problem);
+                }
+            }
             throw FaultException.unavailable(
                     "this node was not drained, because no other node can serve the clients"
                             + others,
@@ -233,19 +227,13 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
 
     /** Finds a follower that can write the log, even if it is drained or has lost its database. */
     private Optional<ClusterView.Node> findWorkingLog(ClusterView.Cluster cluster) {
-        return cluster.nodes().stream()
-                .filter(
-                        node ->
-                                node.status()
-                                        .filter(now -> now.role() == RaftRole.FOLLOWER)
-                                        .isPresent())
-                .filter(
-                        node ->
-                                node.id()
-                                        .flatMap(membership::troubleOf)
-                                        .filter(trouble -> trouble.kind() != NodeTrouble.Kind.LOG)
-                                        .isPresent())
-                .findFirst();
+        return cluster.nodes().stream().filter(this::canWriteLog).findFirst();
+    }
+
+    private boolean canWriteLog(ClusterView.Node node) {
+        Optional<NodeTrouble> trouble = node.id().flatMap(membership::troubleOf);
+        return node.status().filter(now -> now.role() == RaftRole.FOLLOWER).isPresent()
+                && trouble.filter(its -> its.kind() != NodeTrouble.Kind.LOG).isPresent();
     }
 
     @Override

@@ -9,7 +9,6 @@ import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.ConfigFields;
 import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.cluster.query.PeerQuery.Format;
-import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.client.ClientDirectory.ClientInterests;
 import dev.pharos.server.spi.client.ClientDirectory.Listener;
@@ -27,7 +26,6 @@ import dev.pharos.server.spi.cluster.PeerLink;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
@@ -87,14 +85,7 @@ record ClientQuery<Q, A>(
                     7,
                     TEXT,
                     TEXT.list(),
-                    (clients, search) ->
-                            clients.programs(search)
-                                    .thenApply(
-                                            all ->
-                                                    all.stream()
-                                                            .map(Program::ip)
-                                                            .distinct()
-                                                            .toList()));
+                    (clients, search) -> clients.programs(search).thenApply(ClientQuery::ips));
 
     /**
      * Asks for the client programs of a node. Release 0.3 does not support this query, so {@link
@@ -259,42 +250,26 @@ record ClientQuery<Q, A>(
     }
 
     private static void write(ByteWriter out, Map<ConfigKey, String> listened) {
-        out.each(
-                listened.entrySet(),
-                (o, one) -> {
-                    ConfigFields.key(o, one.getKey());
-                    o.text(one.getValue());
-                });
+        out.map(listened, ConfigFields::key, ByteWriter::text);
     }
 
     private static Map<ConfigKey, String> listened(ByteReader in) {
-        Map<ConfigKey, String> listened = new TreeMap<>();
-        in.each(i -> Map.entry(ConfigFields.key(i), i.text()))
-                .forEach(one -> listened.put(one.getKey(), one.getValue()));
-        return listened;
+        return in.map(ConfigFields::key, ByteReader::text);
     }
 
     private static void write(ByteWriter out, Relocation relocation) {
-        write(out, relocation.from());
-        write(out, relocation.to());
+        NamingFields.nodeAddress(out, relocation.from());
+        NamingFields.nodeAddress(out, relocation.to());
         out.int32(relocation.clients());
     }
 
     private static Relocation relocation(ByteReader in) {
-        return new Relocation(address(in), address(in), in.int32());
-    }
-
-    private static void write(ByteWriter out, NodeAddress address) {
-        out.text(address.host());
-        out.int32(address.port());
-    }
-
-    private static NodeAddress address(ByteReader in) {
-        return new NodeAddress(in.text(), in.int32());
+        return new Relocation(
+                NamingFields.nodeAddress(in), NamingFields.nodeAddress(in), in.int32());
     }
 
     private static void write(ByteWriter out, NodeLoad load) {
-        write(out, load.node());
+        NamingFields.nodeAddress(out, load.node());
         out.int32(load.connections());
         out.int32(load.clients());
         out.float64(load.load());
@@ -302,7 +277,8 @@ record ClientQuery<Q, A>(
     }
 
     private static NodeLoad load(ByteReader in) {
-        return new NodeLoad(address(in), in.int32(), in.int32(), in.float64(), in.float64());
+        return new NodeLoad(
+                NamingFields.nodeAddress(in), in.int32(), in.int32(), in.float64(), in.float64());
     }
 
     private static void write(ByteWriter out, PushReport report) {
@@ -323,7 +299,7 @@ record ClientQuery<Q, A>(
     }
 
     private static void write(ByteWriter out, NodeResources resources) {
-        write(out, resources.node());
+        NamingFields.nodeAddress(out, resources.node());
         out.text(resources.version());
         out.int64(resources.uptime().toMillis());
         write(out, resources.memory());
@@ -337,10 +313,14 @@ record ClientQuery<Q, A>(
 
     private static NodeResources resources(ByteReader in) {
         return new NodeResources(
-                address(in),
+                NamingFields.nodeAddress(in),
                 in.text(),
                 Duration.ofMillis(in.int64()),
                 new Usage(in.int64(), in.int64()),
                 new Usage(in.int64(), in.int64()));
+    }
+
+    private static List<String> ips(List<Program> programs) {
+        return programs.stream().map(Program::ip).distinct().toList();
     }
 }

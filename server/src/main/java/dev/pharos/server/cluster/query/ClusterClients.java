@@ -5,6 +5,7 @@ import static java.util.Comparator.comparing;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.cluster.ClusterView;
@@ -89,20 +90,15 @@ public final class ClusterClients implements ClientDirectory {
                                 .filter(link::reaches)
                                 .map(id -> ask(id, ClientQuery.ALL_LISTENERS, keys))
                                 .orElseGet(() -> CompletableFuture.completedStage(List.of()));
-                all =
-                        all.thenCombine(
-                                answer,
-                                (known, its) ->
-                                        new Listeners(
-                                                and(known.byNode(), its),
-                                                and(
-                                                        known.silent(),
-                                                        its.isEmpty()
-                                                                ? List.of(node.address())
-                                                                : List.of())));
+                all = all.thenCombine(answer, (known, its) -> add(known, node.address(), its));
             }
         }
         return all;
+    }
+
+    private static Listeners add(Listeners known, NodeAddress node, List<List<Listener>> answer) {
+        List<NodeAddress> silent = answer.isEmpty() ? List.of(node) : List.of();
+        return new Listeners(and(known.byNode(), answer), and(known.silent(), silent));
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.pharos.server.cluster.query;
 
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.HealthCheckState;
-import dev.pharos.core.naming.Instance;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.NamingFields;
@@ -11,7 +10,6 @@ import dev.pharos.server.spi.naming.EventReason;
 import dev.pharos.server.spi.naming.InstanceEvent;
 import dev.pharos.server.spi.naming.InstanceRecords;
 import dev.pharos.server.spi.naming.Prober;
-import java.util.Arrays;
 import java.util.List;
 
 /** Binary format in which nodes exchange the events and the last contacts of instances. */
@@ -29,7 +27,7 @@ final class InstanceRecordFields {
 
     static void event(ByteWriter out, InstanceEvent event) {
         out.int64(event.atMillis());
-        address(out, event.address());
+        NamingFields.address(out, event.address());
         out.text(event.kind().name());
         reason(out, event.reason());
     }
@@ -37,8 +35,8 @@ final class InstanceRecordFields {
     static InstanceEvent event(ByteReader in, long shiftMillis) {
         return new InstanceEvent(
                 in.int64() + shiftMillis,
-                address(in),
-                constant(in, InstanceEvent.Kind.values()),
+                NamingFields.address(in),
+                in.constant(InstanceEvent.Kind.class),
                 reason(in));
     }
 
@@ -52,26 +50,16 @@ final class InstanceRecordFields {
     }
 
     static void contact(ByteWriter out, InstanceRecords.Contact contact) {
-        address(out, contact.address());
+        NamingFields.address(out, contact.address());
         out.optional(contact.atMillis(), ByteWriter::int64);
         out.optional(contact.check(), InstanceRecordFields::outcome);
     }
 
     static InstanceRecords.Contact contact(ByteReader in, long shiftMillis) {
         return new InstanceRecords.Contact(
-                address(in),
+                NamingFields.address(in),
                 in.optional(time -> time.int64() + shiftMillis),
                 in.optional(InstanceRecordFields::outcome));
-    }
-
-    static void address(ByteWriter out, Instance.Address address) {
-        out.text(address.ip());
-        out.int32(address.port());
-        out.text(address.cluster());
-    }
-
-    static Instance.Address address(ByteReader in) {
-        return new Instance.Address(in.text(), in.int32(), in.text());
     }
 
     private static void reason(ByteWriter out, EventReason reason) {
@@ -92,7 +80,7 @@ final class InstanceRecordFields {
             }
             case EventReason.NodeOutOfReach(var nodes) -> {
                 out.int8(NODE_OUT_OF_REACH);
-                out.each(nodes, (o, node) -> o.text(node.value()));
+                out.each(nodes, NamingFields::node);
             }
             case EventReason.Checked(var outcome) -> {
                 out.int8(CHECKED);
@@ -122,13 +110,12 @@ final class InstanceRecordFields {
                             new Caller(in.text(), in.text(), in.text(), in.text()), in.text());
             case NO_HEARTBEAT -> new EventReason.NoHeartbeat(in.int64(), in.flag());
             case CONNECTION_ENDED -> new EventReason.ConnectionEnded(in.text());
-            case NODE_OUT_OF_REACH ->
-                    new EventReason.NodeOutOfReach(in.each(node -> new NodeId(node.text())));
+            case NODE_OUT_OF_REACH -> new EventReason.NodeOutOfReach(in.each(NamingFields::node));
             case CHECKED -> new EventReason.Checked(outcome(in));
             case REPLICATED -> new EventReason.Replicated(new NodeId(in.text()), in.flag());
             case PROBABLY_NO_HEARTBEAT ->
                     new EventReason.ProbablyNoHeartbeat(new NodeId(in.text()));
-            case PLAIN -> constant(in, EventReason.Plain.values());
+            case PLAIN -> in.constant(EventReason.Plain.class);
             default -> throw in.broken("the unknown reason " + type);
         };
     }
@@ -139,14 +126,6 @@ final class InstanceRecordFields {
     }
 
     private static Prober.Outcome outcome(ByteReader in) {
-        return new Prober.Outcome(constant(in, HealthCheckState.Result.values()), in.int32());
-    }
-
-    private static <E extends Enum<E>> E constant(ByteReader in, E[] known) {
-        String name = in.text();
-        return Arrays.stream(known)
-                .filter(one -> one.name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> in.broken("the unknown name " + name));
+        return new Prober.Outcome(in.constant(HealthCheckState.Result.class), in.int32());
     }
 }

@@ -46,11 +46,11 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerLink link, NodeId pee
     private record Instances(ServiceName service, List<Instance.Address> addresses) {
         static void write(ByteWriter out, Instances some) {
             NamingFields.name(out, some.service);
-            out.each(some.addresses, InstanceRecordFields::address);
+            out.each(some.addresses, NamingFields::address);
         }
 
         static Instances read(ByteReader in) {
-            return new Instances(NamingFields.name(in), in.each(InstanceRecordFields::address));
+            return new Instances(NamingFields.name(in), in.each(NamingFields::address));
         }
     }
 

@@ -48,10 +48,7 @@ record PeerQuery<Q, A>(Topic topic, int number, Format<Q> question, Format<A> an
     }
 
     byte[] message(Q value) {
-        ByteWriter out = new ByteWriter();
-        out.int8(number);
-        question.write.accept(out, value);
-        return out.toBytes();
+        return ByteWriter.encode(number, out -> question.write.accept(out, value));
     }
 
     /**
@@ -83,9 +80,7 @@ record PeerQuery<Q, A>(Topic topic, int number, Format<Q> question, Format<A> an
      * connection.
      */
     private byte[] encodeAnswer(A value) {
-        ByteWriter out = new ByteWriter();
-        answer.write.accept(out, value);
-        byte[] bytes = out.toBytes();
+        byte[] bytes = ByteWriter.encode(out -> answer.write.accept(out, value));
         if (bytes.length > PeerLink.MESSAGE_MAX) {
             throw new IllegalStateException(
                     "the answer is too long: %d bytes (expected: at most %d)"

@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.raft;
 
+import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
@@ -170,19 +171,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                         WatchedFolder.of(home, dependencies.meter()),
                         proposals::run);
         this.writes = dependencies.meter().writes();
-        this.monitor =
-                clusterParts.map(
-                        all ->
-                                new MemberMonitor(
-                                        runtime,
-                                        name.orElseThrow(),
-                                        new MemberMonitor.Sources(
-                                                availability,
-                                                diskGuard,
-                                                writes,
-                                                leaderTracker,
-                                                all.transport()),
-                                        this));
+        this.monitor = clusterParts.map(all -> createMonitor(name.orElseThrow(), all.transport()));
         this.storage =
                 dependencies
                         .storage()
@@ -192,21 +181,25 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         var progress = new CommandStateMachine.Progress(backlog, snapshots, appliedIndex);
         var stateMachine =
                 new CommandStateMachine(dependencies, progress, leaderTracker, proposals, this);
+        var transport =
+                clusterParts.<RaftTransport>map(ClusterParts::transport).orElse(RaftTransport.NONE);
+        var votes =
+                new VoteStorage.Listener(
+                        diskGuard.retryingListener(
+                                () -> member().filter(RaftMember::flushVote).isPresent()),
+                        failure -> broken("this member cannot save its vote to disk", failure),
+                        writes);
+        Runnable replay = () -> stateMachine.replay(storage);
         this.memberDependencies =
                 new RaftMember.Dependencies(
-                        stateMachine,
-                        () -> stateMachine.replay(storage),
-                        storage,
-                        folder,
-                        clusterParts
-                                .<RaftTransport>map(ClusterParts::transport)
-                                .orElse(RaftTransport.NONE),
-                        new VoteStorage.Listener(
-                                diskGuard.retryingListener(
-                                        () -> member().filter(RaftMember::flushVote).isPresent()),
-                                failure ->
-                                        broken("this member cannot save its vote to disk", failure),
-                                writes));
+                        stateMachine, replay, storage, folder, transport, votes);
+    }
+
+    private MemberMonitor createMonitor(String name, PeerRaftTransport transport) {
+        var sources =
+                new MemberMonitor.Sources(
+                        availability, diskGuard, writes, leaderTracker, transport);
+        return new MemberMonitor(runtime, name, sources, this);
     }
 
     private ClusterParts createClusterParts(ClusterAccess cluster) {
@@ -233,20 +226,13 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
      * caught up with it yet.
      */
     private ClusterAccess withCatchUp(ClusterAccess cluster) {
-        return new ClusterAccess(
-                cluster.link(),
-                () ->
-                        member().flatMap(
-                                        own ->
-                                                clusterParts.flatMap(
-                                                        all -> all.majority().cause(own)))
-                                .map(
-                                        cause ->
-                                                new NoLeaderReason(
-                                                        new Fault.Unavailable(
-                                                                cause, "try again in a moment"),
-                                                        NoLeaderReason.ELECTION_MILLIS))
-                                .orElseGet(cluster.noLeader()));
+        return new ClusterAccess(cluster.link(), () -> catchUp().orElseGet(cluster.noLeader()));
+    }
+
+    private Optional<NoLeaderReason> catchUp() {
+        return member().flatMap(own -> clusterParts.flatMap(all -> all.majority().cause(own)))
+                .map(cause -> new Fault.Unavailable(cause, "try again in a moment"))
+                .map(fault -> new NoLeaderReason(fault, NoLeaderReason.ELECTION_MILLIS));
     }
 
     /**
@@ -314,12 +300,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
      * @throws IllegalStateException if this node runs standalone
      */
     public ConsensusGroup group() {
-        return clusterParts
-                .map(ClusterParts::group)
-                .orElseThrow(
-                        () ->
-                                new IllegalStateException(
-                                        "this node runs standalone, not in a cluster"));
+        return clusterParts.map(ClusterParts::group).orElseThrow(RaftLog::standalone);
     }
 
     /**
@@ -339,8 +320,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
      * @throws IllegalStateException if this node runs standalone
      */
     public MemberHealth health() {
-        return monitor.orElseThrow(
-                () -> new IllegalStateException("this node runs standalone, not in a cluster"));
+        return monitor.orElseThrow(RaftLog::standalone);
     }
 
     /** Returns this node's role, term and indexes in the group, or empty if it is not a member. */
@@ -539,16 +519,10 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
             done.accept(ProposalResult.NOT_BEGUN);
             return;
         }
+        Closure reply = status -> done.accept(ProposalResult.of(status));
         clusterParts
                 .flatMap(all -> all.majority().check(member.get()))
-                .ifPresentOrElse(
-                        done,
-                        () ->
-                                member.get()
-                                        .propose(
-                                                entry,
-                                                term,
-                                                status -> done.accept(ProposalResult.of(status))));
+                .ifPresentOrElse(done, () -> member.get().propose(entry, term, reply));
     }
 
     /**
@@ -639,5 +613,9 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                 () -> {
                     throw new IllegalStateException(problem, cause);
                 });
+    }
+
+    private static IllegalStateException standalone() {
+        return new IllegalStateException("this node runs standalone, not in a cluster");
     }
 }

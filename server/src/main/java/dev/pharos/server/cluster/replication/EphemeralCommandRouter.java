@@ -1,6 +1,5 @@
 package dev.pharos.server.cluster.replication;
 
-import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
@@ -40,7 +39,8 @@ record EphemeralCommandRouter(
     public CompletionStage<NamingOutcome> append(EphemeralCommand command) {
         return switch (command) {
             case Register register when register.sendsHeartbeats() ->
-                    otherOwner(register.client())
+                    replication
+                            .otherOwner(register.client())
                             .map(
                                     owner ->
                                             forward(
@@ -48,15 +48,13 @@ record EphemeralCommandRouter(
                                                     register,
                                                     o -> ReplicationMessages.register(o, register)))
                             .orElseGet(() -> local.append(register));
-            case Deregister deregister when deregister.client().isEphemeralAddress() -> {
-                Optional<NodeId> owner = otherOwner(deregister.client());
-                if (owner.isEmpty()) {
-                    yield local.append(deregister);
-                }
-                yield withdraw(owner.get(), deregister);
-            }
+            case Deregister deregister when deregister.client().isEphemeralAddress() ->
+                    replication
+                            .otherOwner(deregister.client())
+                            .map(owner -> withdraw(owner, deregister))
+                            .orElseGet(() -> local.append(deregister));
             case Renew renew -> {
-                if (otherOwner(renew.client()).isPresent()) {
+                if (replication.otherOwner(renew.client()).isPresent()) {
                     replication
                             .heartbeats()
                             .add(new RegistrationKey(renew.service(), renew.client()));
@@ -65,11 +63,6 @@ record EphemeralCommandRouter(
             }
             default -> local.append(command);
         };
-    }
-
-    /** Returns the node that owns an address, or empty if this node owns it. */
-    private Optional<NodeId> otherOwner(ClientId client) {
-        return replication.otherOwner(client);
     }
 
     /**

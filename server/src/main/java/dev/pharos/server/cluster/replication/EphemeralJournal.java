@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.codec.StringPool;
 import java.io.BufferedInputStream;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +81,7 @@ final class EphemeralJournal implements AutoCloseable {
             int length = in.readInt();
             int checksum = in.readInt();
             byte[] batch = length > 0 && length <= BYTES_MAX ? in.readNBytes(length) : new byte[0];
-            if (batch.length != length || checksum(batch) != checksum) {
+            if (batch.length != length || ChecksummedFile.checksum(batch) != checksum) {
                 return;
             }
             ByteReader fields = new ByteReader(ByteBuffer.wrap(batch), strings);
@@ -100,7 +100,7 @@ final class EphemeralJournal implements AutoCloseable {
         }
         FileChannel file = open();
         ByteBuffer framed = ByteBuffer.allocate(FRAME_BYTES + batch.length);
-        framed.putInt(batch.length).putInt(checksum(batch)).put(batch).flip();
+        framed.putInt(batch.length).putInt(ChecksummedFile.checksum(batch)).put(batch).flip();
         try {
             write(file, framed);
         } catch (IOException e) {
@@ -176,11 +176,5 @@ final class EphemeralJournal implements AutoCloseable {
             }
         }
         return files;
-    }
-
-    private static int checksum(byte[] batch) {
-        CRC32C crc = new CRC32C();
-        crc.update(batch);
-        return (int) crc.getValue();
     }
 }

@@ -34,6 +34,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -116,13 +117,11 @@ public final class EphemeralReplication implements AutoCloseable {
         return dependencies
                 .state()
                 .incarnation()
-                .thenCompose(
-                        incarnation -> {
-                            EphemeralReplication replication =
-                                    new EphemeralReplication(
-                                            runtime, settings, dependencies, incarnation.node());
-                            return replication.begin().thenApply(_ -> replication);
-                        });
+                .thenApply(
+                        own ->
+                                new EphemeralReplication(
+                                        runtime, settings, dependencies, own.node()))
+                .thenCompose(replication -> replication.begin().thenApply(_ -> replication));
     }
 
     /** Returns the log that routes each client command to the node that must apply it. */
@@ -281,15 +280,15 @@ public final class EphemeralReplication implements AutoCloseable {
         var _ =
                 state().updateLiveNodes(now)
                         .whenComplete(
-                                (known, failure) ->
-                                        loop.execute(
-                                                () -> {
-                                                    if (failure == null) {
-                                                        peers.setConnectionNodes(known);
-                                                    } else {
-                                                        isLivenessPending = true;
-                                                    }
-                                                }));
+                                (known, failure) -> loop.execute(() -> updated(known, failure)));
+    }
+
+    private void updated(Set<NodeId> connectionNodes, @Nullable Throwable failure) {
+        if (failure == null) {
+            peers.setConnectionNodes(connectionNodes);
+        } else {
+            isLivenessPending = true;
+        }
     }
 
     /** Exchanges reports with a peer. */
@@ -304,28 +303,23 @@ public final class EphemeralReplication implements AutoCloseable {
     private void ask(ReplicationPeer peer, Report mine) {
         byte[] message =
                 ReplicationMessages.of(Kind.REPORT, out -> ReplicationMessages.report(out, mine));
+        Duration timeout = settings.compareInterval();
+        var answer = dependencies.link().request(peer.id, Topic.REPLICATION, message, timeout);
         var _ =
-                dependencies
-                        .link()
-                        .request(peer.id, Topic.REPLICATION, message, settings.compareInterval())
-                        .thenApply(
-                                answer ->
-                                        ReplicationMessages.read(
-                                                answer, ReplicationMessages::report))
-                        .thenCompose(
-                                theirs ->
-                                        state().digest()
-                                                .thenAccept(now -> compared(peer, now, theirs)))
-                        .whenComplete(
-                                (_, failure) -> {
-                                    if (failure != null) {
-                                        LOG.debug(
-                                                "could not compare instances with node {}: {}",
-                                                peer.id,
-                                                failure);
-                                    }
-                                    loop.execute(() -> peer.comparing--);
-                                });
+                answer.thenCompose(bytes -> compareWith(peer, bytes))
+                        .whenComplete((_, failure) -> comparisonEnded(peer, failure));
+    }
+
+    private CompletionStage<Void> compareWith(ReplicationPeer peer, byte[] answer) {
+        Report theirs = ReplicationMessages.read(answer, ReplicationMessages::report);
+        return state().digest().thenAccept(mine -> compared(peer, mine, theirs));
+    }
+
+    private void comparisonEnded(ReplicationPeer peer, @Nullable Throwable failure) {
+        if (failure != null) {
+            LOG.debug("could not compare instances with node {}: {}", peer.id, failure);
+        }
+        loop.execute(() -> peer.comparing--);
     }
 
     private CompletionStage<Report> report(NodeId to) {
@@ -414,14 +408,8 @@ public final class EphemeralReplication implements AutoCloseable {
             }
             case RENEWALS -> {
                 for (RegistrationKey key : ReplicationMessages.keys(in)) {
-                    var _ =
-                            dependencies
-                                    .local()
-                                    .append(
-                                            new Renew(
-                                                    key.service(),
-                                                    key.client(),
-                                                    runtime.steadyMillis()));
+                    Renew renew = new Renew(key.service(), key.client(), runtime.steadyMillis());
+                    var _ = dependencies.local().append(renew);
                 }
                 yield CompletableFuture.completedStage(new byte[0]);
             }
@@ -433,21 +421,16 @@ public final class EphemeralReplication implements AutoCloseable {
                                 mine -> {
                                     loop.execute(() -> compareDigests(from, mine.digest(), theirs));
                                     return ReplicationMessages.answer(
-                                            out -> ReplicationMessages.report(out, mine));
+                                            ReplicationMessages::report, mine);
                                 });
             }
             case STATE_PIECE ->
                     transfer.serve(from, ReplicationMessages.pieceRequest(in))
                             .thenApply(
-                                    p ->
-                                            ReplicationMessages.answer(
-                                                    out -> ReplicationMessages.piece(out, p)));
+                                    p -> ReplicationMessages.answer(ReplicationMessages::piece, p));
             case COMMAND ->
                     state().applyForwarded(ReplicationMessages.command(in, runtime.steadyMillis()))
-                            .thenApply(
-                                    done ->
-                                            ReplicationMessages.answer(
-                                                    out -> performed(out, done)));
+                            .thenApply(EphemeralReplication::performed);
         };
     }
 
@@ -474,13 +457,13 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Writes the result of a forwarded command. A refusal is sent as an empty result. The asking
+     * Encodes the result of a forwarded command. A refusal is sent as an empty result. The asking
      * node then runs the command itself, and gets the same refusal.
      */
-    private static void performed(ByteWriter out, AppliedCommand appliedCommand) {
+    private static byte[] performed(AppliedCommand appliedCommand) {
         Optional<List<Delta>> writes =
                 Optional.of(appliedCommand.writes())
                         .filter(_ -> appliedCommand.outcome().equals(NamingOutcome.DONE));
-        out.optional(writes, ReplicationMessages::writes);
+        return ByteWriter.encode(out -> out.optional(writes, ReplicationMessages::writes));
     }
 }

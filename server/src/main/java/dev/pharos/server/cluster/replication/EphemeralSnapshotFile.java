@@ -8,12 +8,15 @@ import dev.pharos.core.replication.RegistrationKey;
 import dev.pharos.core.replication.ReplicaState;
 import dev.pharos.core.replication.ReplicatedEntry;
 import dev.pharos.core.replication.VersionVector;
+import dev.pharos.core.replication.WriteId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.cluster.codec.StringPool;
+import dev.pharos.server.cluster.codec.SubjectCodec;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,27 +43,13 @@ record EphemeralSnapshotFile(Path file) {
     private static final int ENTRY = 4;
 
     void write(EphemeralSnapshot snapshot) throws IOException {
-        new ChecksummedFile(file, KIND)
-                .replace(
-                        parts -> {
-                            parts.accept(part(TIME, out -> out.int64(snapshot.refMillis())));
-                            parts.accept(
-                                    part(
-                                            VERSIONS,
-                                            out ->
-                                                    ReplicationFields.versions(
-                                                            out, snapshot.state().versions())));
-                            snapshot.state()
-                                    .entries()
-                                    .forEach(
-                                            entry ->
-                                                    parts.accept(
-                                                            part(
-                                                                    ENTRY,
-                                                                    out ->
-                                                                            ReplicationFields.entry(
-                                                                                    out, entry))));
-                        });
+        new ChecksummedFile(file, KIND).replace(to -> write(snapshot, new SubjectCodec.Parts(to)));
+    }
+
+    private static void write(EphemeralSnapshot snapshot, SubjectCodec.Parts parts) {
+        parts.add(TIME, ByteWriter::int64, snapshot.refMillis());
+        parts.add(VERSIONS, ReplicationFields::versions, snapshot.state().versions());
+        snapshot.state().entries().forEach(one -> parts.add(ENTRY, ReplicationFields::entry, one));
     }
 
     /**
@@ -77,28 +66,21 @@ record EphemeralSnapshotFile(Path file) {
         StringPool strings = new StringPool();
         VersionVector versions = new VersionVector();
         List<ReplicatedEntry> entries = new ArrayList<>();
-        new ChecksummedFile(file, KIND)
-                .read(
-                        part -> {
-                            ByteReader in = new ByteReader(part, strings);
-                            switch (in.int8()) {
-                                case TIME -> refMillis[0] = in.int64();
-                                case SERVICE -> entries.addAll(service(in));
-                                case VERSIONS -> versions.merge(ReplicationFields.versions(in));
-                                case ENTRY -> entries.add(ReplicationFields.entry(in));
-                                default -> throw in.broken("a part of an unknown kind");
-                            }
-                            in.end();
-                        });
+        Consumer<ByteBuffer> readPart =
+                part -> {
+                    ByteReader in = new ByteReader(part, strings);
+                    switch (in.int8()) {
+                        case TIME -> refMillis[0] = in.int64();
+                        case SERVICE -> entries.addAll(service(in));
+                        case VERSIONS -> versions.merge(ReplicationFields.versions(in));
+                        case ENTRY -> entries.add(ReplicationFields.entry(in));
+                        default -> throw in.broken("a part of an unknown kind");
+                    }
+                    in.end();
+                };
+        new ChecksummedFile(file, KIND).read(readPart);
         ReplicaState state = new ReplicaState(versions, entries, Set.of(), 0);
         return Optional.of(new EphemeralSnapshot(state, refMillis[0]));
-    }
-
-    private static byte[] part(int kind, Consumer<ByteWriter> fields) {
-        ByteWriter out = new ByteWriter();
-        out.int8(kind);
-        fields.accept(out);
-        return out.toBytes();
     }
 
     /**
@@ -107,6 +89,7 @@ record EphemeralSnapshotFile(Path file) {
      */
     private static List<ReplicatedEntry> service(ByteReader part) {
         ServiceName name = NamingFields.name(part);
+        WriteId id = ReplicatedEntry.UNTAGGED;
         List<ReplicatedEntry> entries = new ArrayList<>();
         part.each(
                 in -> {
@@ -117,16 +100,9 @@ record EphemeralSnapshotFile(Path file) {
                                     in.flag(),
                                     in.each(NamingFields::instance),
                                     entries.size() + 1L);
-                    ReplicatedEntry.Value value =
-                            new ReplicatedEntry.Value(
-                                    registration, ReplicatedEntry.UNTAGGED.incarnation(), false);
-                    return entries.add(
-                            new ReplicatedEntry(
-                                    new RegistrationKey(name, client),
-                                    ReplicatedEntry.UNTAGGED,
-                                    ReplicatedEntry.UNTAGGED,
-                                    0,
-                                    value));
+                    var value = new ReplicatedEntry.Value(registration, id.incarnation(), false);
+                    RegistrationKey key = new RegistrationKey(name, client);
+                    return entries.add(new ReplicatedEntry(key, id, id, 0, value));
                 });
         return entries;
     }

@@ -103,7 +103,8 @@ public final class EphemeralSnapshots implements AutoCloseable {
 
     private void restore() {
         Optional<EphemeralSnapshot> ephemeralSnapshot = read("from the snapshot", file::read);
-        List<Delta> writes = read("from the journal", this::writes).orElse(List.of());
+        List<Delta> writes =
+                read("from the journal", () -> Optional.of(journal.read())).orElse(List.of());
         if (!writes.isEmpty()) {
             ephemeralSnapshot =
                     Optional.of(
@@ -115,10 +116,6 @@ public final class EphemeralSnapshots implements AutoCloseable {
                     "ephemeral instances restored, unconfirmed until clients register: {}",
                     size(ephemeralSnapshot.get()));
         }
-    }
-
-    private Optional<List<Delta>> writes() throws IOException {
-        return Optional.of(journal.read());
     }
 
     private interface Reading<T> {

@@ -81,17 +81,17 @@ final class ForwardedHeartbeats {
             waiting.remove(key);
             each.computeIfAbsent(owner.apply(key), _ -> new ArrayList<>()).add(key);
         }
-        each.forEach(
-                (node, keys) -> {
-                    for (int from = 0; from < keys.size(); from += BATCH_MAX) {
-                        int end = Math.min(keys.size(), from + BATCH_MAX);
-                        List<RegistrationKey> some = keys.subList(from, end);
-                        link.send(
-                                node,
-                                Topic.REPLICATION,
-                                ReplicationMessages.of(
-                                        Kind.RENEWALS, out -> ReplicationMessages.keys(out, some)));
-                    }
-                });
+        each.forEach(this::send);
+    }
+
+    private void send(NodeId node, List<RegistrationKey> keys) {
+        for (int from = 0; from < keys.size(); from += BATCH_MAX) {
+            int end = Math.min(keys.size(), from + BATCH_MAX);
+            List<RegistrationKey> some = keys.subList(from, end);
+            byte[] message =
+                    ReplicationMessages.of(
+                            Kind.RENEWALS, out -> ReplicationMessages.keys(out, some));
+            link.send(node, Topic.REPLICATION, message);
+        }
     }
 }

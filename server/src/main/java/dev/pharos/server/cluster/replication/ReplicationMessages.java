@@ -17,6 +17,7 @@ import dev.pharos.server.cluster.codec.NamingFields;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -112,16 +113,11 @@ final class ReplicationMessages {
     }
 
     static byte[] of(Kind kind, Consumer<ByteWriter> fields) {
-        ByteWriter out = new ByteWriter();
-        out.int8(kind.number);
-        fields.accept(out);
-        return out.toBytes();
+        return ByteWriter.encode(kind.number, fields);
     }
 
-    static byte[] answer(Consumer<ByteWriter> fields) {
-        ByteWriter out = new ByteWriter();
-        fields.accept(out);
-        return out.toBytes();
+    static <T> byte[] answer(BiConsumer<ByteWriter, T> write, T value) {
+        return ByteWriter.encode(out -> write.accept(out, value));
     }
 
     /** Decodes an answer with {@code fields}, and checks that no bytes remain. */

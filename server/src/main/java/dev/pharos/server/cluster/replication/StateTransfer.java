@@ -84,21 +84,7 @@ final class StateTransfer {
      */
     CompletionStage<Piece> serve(NodeId from, PieceRequest pieceRequest) {
         if (pieceRequest.copy() == 0) {
-            return replicatedState
-                    .stateFor(pieceRequest.seen())
-                    .thenApply(
-                            state -> {
-                                OutgoingState outgoingState =
-                                        new OutgoingState(
-                                                count.incrementAndGet(),
-                                                state,
-                                                List.copyOf(state.known()));
-                                Piece piece = outgoingState.piece(0);
-                                if (piece.next().isPresent()) {
-                                    outgoingStates.put(from, outgoingState);
-                                }
-                                return piece;
-                            });
+            return replicatedState.stateFor(pieceRequest.seen()).thenApply(all -> begin(from, all));
         }
         OutgoingState outgoingState = outgoingStates.get(from);
         if (outgoingState == null
@@ -128,51 +114,49 @@ final class StateTransfer {
 
     /** Fetches the state of another node and merges it. Fails if the state does not arrive. */
     CompletionStage<Void> fetch(NodeId peer) {
+        ReceivedState received = new ReceivedState(new ArrayList<>(), new LinkedHashSet<>());
         return replicatedState
                 .digest()
-                .thenCompose(
-                        digest ->
-                                next(
-                                        peer,
-                                        new PieceRequest(digest.versions(), 0, 0),
-                                        new ReceivedState(new ArrayList<>(), new LinkedHashSet<>()),
-                                        1))
+                .thenCompose(own -> next(peer, new PieceRequest(own.versions(), 0, 0), received, 1))
                 .thenCompose(theirs -> replicatedState.merge(peer, theirs));
     }
 
     private record ReceivedState(List<ReplicatedEntry> entries, Set<WriteId> known) {}
 
     private CompletionStage<ReplicaState> next(
-            NodeId peer, PieceRequest pieceRequest, ReceivedState received, int pieces) {
+            NodeId peer, PieceRequest request, ReceivedState received, int pieces) {
         if (pieces > PIECES_MAX) {
-            return CompletableFuture.failedStage(
-                    new IllegalStateException(
-                            "the state of the other node is too large: it has more than "
-                                    + PIECES_MAX
-                                    + " pieces"));
+            String reason = "the other node's state has more than " + PIECES_MAX + " pieces";
+            return CompletableFuture.failedStage(new IllegalStateException(reason));
         }
         byte[] message =
                 ReplicationMessages.of(
-                        Kind.STATE_PIECE,
-                        out -> ReplicationMessages.pieceRequest(out, pieceRequest));
+                        Kind.STATE_PIECE, out -> ReplicationMessages.pieceRequest(out, request));
         return link.request(peer, Topic.REPLICATION, message, TIMEOUT)
-                .thenApply(answer -> ReplicationMessages.read(answer, ReplicationMessages::piece))
-                .thenCompose(
-                        piece -> {
-                            received.entries().addAll(piece.entries());
-                            received.known().addAll(piece.known());
-                            if (piece.next().isEmpty()) {
-                                return CompletableFuture.completedStage(
-                                        new ReplicaState(
-                                                piece.versions(),
-                                                received.entries(),
-                                                received.known(),
-                                                piece.order()));
-                            }
-                            PieceRequest more =
-                                    new PieceRequest(
-                                            new VersionVector(), piece.copy(), piece.next().get());
-                            return next(peer, more, received, pieces + 1);
-                        });
+                .thenCompose(answer -> receive(peer, answer, received, pieces));
+    }
+
+    private CompletionStage<ReplicaState> receive(
+            NodeId peer, byte[] answer, ReceivedState all, int pieces) {
+        Piece piece = ReplicationMessages.read(answer, ReplicationMessages::piece);
+        all.entries().addAll(piece.entries());
+        all.known().addAll(piece.known());
+        if (piece.next().isEmpty()) {
+            var state =
+                    new ReplicaState(piece.versions(), all.entries(), all.known(), piece.order());
+            return CompletableFuture.completedStage(state);
+        }
+        PieceRequest more = new PieceRequest(new VersionVector(), piece.copy(), piece.next().get());
+        return next(peer, more, all, pieces + 1);
+    }
+
+    /** Starts a transfer to a node, and returns the first piece. */
+    private Piece begin(NodeId to, ReplicaState state) {
+        var copy = new OutgoingState(count.incrementAndGet(), state, List.copyOf(state.known()));
+        Piece piece = copy.piece(0);
+        if (piece.next().isPresent()) {
+            outgoingStates.put(to, copy);
+        }
+        return piece;
     }
 }

@@ -89,24 +89,7 @@ public record ClusterFindings(ClusterObservation observation) {
     public Optional<Phrase> specialRemedies(List<SeedStatus> missing) {
         List<Phrase> remedies =
                 missing.stream()
-                        .filter(
-                                seed ->
-                                        switch (seed.problem().kind()) {
-                                            case NONE,
-                                                    UNTRIED,
-                                                    REFUSED,
-                                                    SILENT,
-                                                    FAILED,
-                                                    UNRESOLVED ->
-                                                    false;
-                                            case NOT_A_NODE,
-                                                    WRONG_SECRET,
-                                                    OTHER_VERSION,
-                                                    OTHER_CLUSTER,
-                                                    COPIED,
-                                                    NOT_LISTED ->
-                                                    true;
-                                        })
+                        .filter(ClusterFindings::needsSpecialRemedy)
                         .flatMap(seed -> unreached(seed).stream())
                         .map(Finding::remedyText)
                         .distinct()
@@ -237,5 +220,12 @@ public record ClusterFindings(ClusterObservation observation) {
         return minutesOff.entrySet().stream()
                 .map(one -> FindingKind.CLOCK_OFF.at(one.getKey(), own, one.getValue()))
                 .toList();
+    }
+
+    private static boolean needsSpecialRemedy(SeedStatus seed) {
+        return switch (seed.problem().kind()) {
+            case NONE, UNTRIED, REFUSED, SILENT, FAILED, UNRESOLVED -> false;
+            case NOT_A_NODE, WRONG_SECRET, OTHER_VERSION, OTHER_CLUSTER, COPIED, NOT_LISTED -> true;
+        };
     }
 }

@@ -5,7 +5,6 @@ import dev.pharos.server.cluster.seed.SeedList;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.ClusterView;
-import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.SeedNodes;
 import java.util.HashSet;
 import java.util.List;
@@ -80,6 +79,11 @@ public record ClusterObservation(
         return seeds.stream().filter(seed -> seed.isOf(node)).findFirst();
     }
 
+    /** Returns the seed entry with the given address. */
+    public Optional<SeedStatus> findAt(NodeAddress address) {
+        return seeds.stream().filter(seed -> seed.seed().address().equals(address)).findFirst();
+    }
+
     public boolean reaches(NodeId node) {
         return node.equals(self.id())
                 || seeds.stream().anyMatch(seed -> seed.reached() && seed.isOf(node));
@@ -122,7 +126,6 @@ public record ClusterObservation(
 
     /** Returns whether this node is a voting member and has a leader. */
     public boolean votesWithLeader() {
-        return own.voters().contains(self.id())
-                && own.status().flatMap(RaftStatus::leader).isPresent();
+        return own.voters().contains(self.id()) && hasLeader();
     }
 }

@@ -3,6 +3,7 @@ package dev.pharos.server.cluster.report;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.NamingFields;
 import java.util.List;
 
 /**
@@ -24,11 +25,10 @@ public record NodeDetails(StoreReport store, boolean isServing, List<NodeId> grp
     static void write(ByteWriter out, NodeDetails details) {
         details.store.write(out);
         out.flag(details.isServing);
-        out.each(details.grpcUnreached, (o, id) -> o.text(id.value()));
+        out.each(details.grpcUnreached, NamingFields::node);
     }
 
     static NodeDetails read(ByteReader in) {
-        return new NodeDetails(
-                StoreReport.read(in), in.flag(), in.each(id -> new NodeId(id.text())));
+        return new NodeDetails(StoreReport.read(in), in.flag(), in.each(NamingFields::node));
     }
 }

@@ -4,6 +4,7 @@ import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.cluster.SeedNodes;
@@ -140,7 +141,7 @@ public record NodeReport(
         out.flag(empty);
         out.optional(excluded, (o, nodes) -> o.text(nodes.toString()));
         out.optional(status, NodeReport::write);
-        out.each(voters, (o, id) -> o.text(id.value()));
+        out.each(voters, NamingFields::node);
         out.optional(memory, NodeReport::write);
         out.int32(level);
         out.text(trouble.kind().name());
@@ -153,8 +154,8 @@ public record NodeReport(
     private static void write(ByteWriter out, RaftStatus status) {
         out.text(status.role().name());
         out.int64(status.term());
-        out.optional(status.votedFor(), (o, id) -> o.text(id.value()));
-        out.optional(status.leader(), (o, id) -> o.text(id.value()));
+        out.optional(status.votedFor(), NamingFields::node);
+        out.optional(status.leader(), NamingFields::node);
         out.int64(status.applied());
         out.int64(status.electionDue().toMillis());
         out.int64(status.heartbeatDue().toMillis());
@@ -172,11 +173,7 @@ public record NodeReport(
      */
     public static NodeReport decode(byte[] message) {
         ByteReader in = new ByteReader(message);
-        int version = in.int32();
-        if (version != VERSION) {
-            throw in.broken(
-                    "a report with format version " + version + " (expected: " + VERSION + ")");
-        }
+        in.expectVersion("a report", VERSION);
         return new NodeReport(
                 in.optional(ByteReader::text),
                 nodes(in),
@@ -184,7 +181,7 @@ public record NodeReport(
                 in.flag(),
                 in.optional(NodeReport::nodes),
                 in.optional(NodeReport::raftStatus),
-                in.each(NodeReport::id),
+                in.each(NamingFields::node),
                 in.hasMore() ? in.optional(NodeReport::memory) : Optional.empty(),
                 in.hasMore() ? in.int32() : FeatureLevel.FIRST.number(),
                 in.hasMore() ? trouble(in) : NodeTrouble.NONE,
@@ -214,28 +211,14 @@ public record NodeReport(
         return new StateMemoryLimits(in.int64(), in.int64(), in.int64());
     }
 
-    private static NodeId id(ByteReader in) {
-        return new NodeId(in.text());
-    }
-
     private static RaftStatus raftStatus(ByteReader in) {
         return new RaftStatus(
-                role(in),
+                in.constant(RaftRole.class),
                 in.int64(),
-                in.optional(NodeReport::id),
-                in.optional(NodeReport::id),
+                in.optional(NamingFields::node),
+                in.optional(NamingFields::node),
                 in.int64(),
                 Duration.ofMillis(in.int64()),
                 Duration.ofMillis(in.int64()));
-    }
-
-    private static RaftRole role(ByteReader in) {
-        String name = in.text();
-        for (RaftRole role : RaftRole.values()) {
-            if (role.name().equals(name)) {
-                return role;
-            }
-        }
-        throw in.broken("the unknown role " + name);
     }
 }

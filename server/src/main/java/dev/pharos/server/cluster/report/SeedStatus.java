@@ -39,6 +39,11 @@ public record SeedStatus(
         return details().filter(its -> its.store().isRefused()).isPresent();
     }
 
+    /** Returns whether the node reports that it is a voting member. */
+    public boolean isVoter() {
+        return report.filter(own -> own.voters().stream().anyMatch(this::isOf)).isPresent();
+    }
+
     public boolean isTried() {
         return problem.kind() != PeerProblem.Kind.UNTRIED;
     }

@@ -3,6 +3,7 @@ package dev.pharos.server.cluster.transport;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.spi.NodeAddress;
 import java.util.Optional;
 
@@ -51,8 +52,7 @@ public record Handshake(
         out.text(id.value());
         out.int64(boot);
         out.optional(cluster, ByteWriter::text);
-        out.text(address.host());
-        out.int32(address.port());
+        NamingFields.nodeAddress(out, address);
         out.int32(grpcPort);
         out.int32(peerPort);
     }
@@ -62,7 +62,7 @@ public record Handshake(
                 new NodeId(in.text()),
                 in.int64(),
                 in.optional(ByteReader::text),
-                new NodeAddress(in.text(), in.int32()),
+                NamingFields.nodeAddress(in),
                 in.int32(),
                 in.int32());
     }

@@ -208,9 +208,8 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     private void fail(PeerFrame frame, String reason) {
         if (frame.kind == PeerFrame.Kind.REQUEST) {
-            ByteWriter out = new ByteWriter();
-            out.text(reason);
-            send(frame.answered(PeerFrame.Kind.FAILURE, out.toBytes()));
+            byte[] body = ByteWriter.encode(out -> out.text(reason));
+            send(frame.answered(PeerFrame.Kind.FAILURE, body));
         }
     }
 

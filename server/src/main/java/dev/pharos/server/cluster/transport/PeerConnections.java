@@ -193,12 +193,8 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
         context.secret().replace(known);
         listener.closeConnections();
         synchronized (connectors) {
-            connectors
-                    .values()
-                    .forEach(
-                            connector ->
-                                    connector.closeConnection(
-                                            "this node's cluster now requires a secret"));
+            String reason = "this node's cluster now requires a secret";
+            connectors.values().forEach(connector -> connector.closeConnection(reason));
         }
     }
 
@@ -239,11 +235,8 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
         }
         if (message.length > MESSAGE_MAX) {
             return unreachable(
-                    "the message is too long to send: "
-                            + message.length
-                            + " bytes (expected: at most "
-                            + MESSAGE_MAX
-                            + ")");
+                    "the message is too long to send: %d bytes (expected: at most %d)"
+                            .formatted(message.length, MESSAGE_MAX));
         }
         return route.request(topic, message, timeout);
     }

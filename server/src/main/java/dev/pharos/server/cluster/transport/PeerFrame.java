@@ -67,9 +67,7 @@ final class PeerFrame {
     }
 
     static PeerFrame of(Kind kind, Consumer<ByteWriter> fields) {
-        ByteWriter out = new ByteWriter();
-        fields.accept(out);
-        return new PeerFrame(kind, 0, 0, out.toBytes());
+        return new PeerFrame(kind, 0, 0, ByteWriter.encode(fields));
     }
 
     /** Creates the answer to this frame. */

@@ -162,31 +162,21 @@ final class PeerListener implements InboundConnection.Admission {
     @Override
     public Optional<String> refusal(Handshake handshake, InetSocketAddress remote) {
         Handshake own = self.get();
+        String here = "the node at " + own.address();
         String reason = "";
         if (handshake.isCopyOf(own)) {
             reason =
-                    "the node at "
-                            + own.address()
+                    here
                             + " goes by the node id "
                             + own.id()
                             + " too: one of the two nodes has a copy of the other's data folder";
         } else if (handshake.isOfOtherCluster(own)) {
-            reason =
-                    "the node at "
-                            + own.address()
-                            + " belongs to the cluster "
-                            + own.cluster().orElseThrow()
-                            + ", but the node at "
-                            + handshake.address()
-                            + " belongs to the cluster "
-                            + handshake.cluster().orElseThrow();
+            reason = membershipOf(own) + ", but " + membershipOf(handshake);
         } else if (!context.secret().isSet() && !expected.test(remote.getAddress())) {
-            reason =
-                    remote.getAddress().getHostAddress()
-                            + " is not in the list of the node at "
-                            + own.address()
-                            + "; add it to that list, or set the same pharos.cluster.secret on all"
-                            + " nodes";
+            String remedy =
+                    "add it to that list, or set the same pharos.cluster.secret on all nodes";
+            String address = remote.getAddress().getHostAddress();
+            reason = address + " is not in the list of " + here + "; " + remedy;
         }
         if (reason.isEmpty()) {
             return Optional.empty();
@@ -236,5 +226,10 @@ final class PeerListener implements InboundConnection.Admission {
     @Override
     public Optional<PeerLink.MessageHandler> answering(int topic) {
         return Optional.ofNullable(handlers.get(topic));
+    }
+
+    private static String membershipOf(Handshake node) {
+        String cluster = node.cluster().orElseThrow();
+        return "the node at " + node.address() + " belongs to the cluster " + cluster;
     }
 }

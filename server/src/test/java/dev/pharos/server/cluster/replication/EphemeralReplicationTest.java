@@ -276,15 +276,14 @@ final class EphemeralReplicationTest {
             if (kind.equals(Optional.of(ReplicationMessages.Kind.STATE_PIECE))) {
                 return givesState
                         ? CompletableFuture.completedStage(
-                                ReplicationMessages.answer(
-                                        out -> ReplicationMessages.piece(out, NOTHING)))
+                                ReplicationMessages.answer(ReplicationMessages::piece, NOTHING))
                         : CompletableFuture.failedStage(new IllegalStateException("away"));
             }
             ReplicationMessages.Report report =
                     new ReplicationMessages.Report(
                             new NodeIncarnation(peer, 1), reachesBack, SAME, 2, heardNodes);
             return CompletableFuture.completedStage(
-                    ReplicationMessages.answer(out -> ReplicationMessages.report(out, report)));
+                    ReplicationMessages.answer(ReplicationMessages::report, report));
         }
 
         @Override

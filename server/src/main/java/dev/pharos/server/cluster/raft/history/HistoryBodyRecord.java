@@ -1,10 +1,10 @@
 package dev.pharos.server.cluster.raft.history;
 
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.cluster.codec.HistoryBodyCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
 
 /**
  * A record with the body of one history row. It consists of a CRC32C of the rest of the record (4
@@ -49,8 +49,6 @@ record HistoryBodyRecord(HistoryRow row, ByteBuffer bytes) {
     }
 
     private static int checksum(ByteBuffer record) {
-        CRC32C crc = new CRC32C();
-        crc.update(record.slice(CHECKSUM_BYTES, record.limit() - CHECKSUM_BYTES));
-        return (int) crc.getValue();
+        return ChecksummedFile.checksum(record.duplicate().position(CHECKSUM_BYTES));
     }
 }

@@ -1,9 +1,9 @@
 package dev.pharos.server.cluster.raft.history;
 
+import dev.pharos.server.cluster.codec.ChecksummedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,8 +51,6 @@ final class HistoryFileHeader {
     static ByteBuffer of(int version, long first) {
         ByteBuffer header = ByteBuffer.allocate(BYTES);
         header.putLong(MAGIC).putInt(version).putLong(first);
-        CRC32C checksum = new CRC32C();
-        checksum.update(header.slice(0, CHECKSUM_AT));
-        return header.putInt((int) checksum.getValue()).flip();
+        return header.putInt(ChecksummedFile.checksum(header.slice(0, CHECKSUM_AT))).flip();
     }
 }

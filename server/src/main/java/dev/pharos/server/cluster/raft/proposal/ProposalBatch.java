@@ -8,7 +8,8 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
 
 /**
  * The proposals that share one log entry. The batch tracks the entry from when it is sent until its
@@ -118,11 +119,7 @@ public final class ProposalBatch {
      * sent for this term, it waits to be sent again.
      */
     public void notAppended(long term) {
-        change(
-                now ->
-                        now instanceof Stage.Sent sent && sent.term == term
-                                ? waitingAgain(sent)
-                                : now);
+        changeIfSent(sent -> sent == term, ProposalBatch::waitingAgain);
     }
 
     /**
@@ -130,20 +127,12 @@ public final class ProposalBatch {
      * this only when such an entry is certainly not in the log.
      */
     void retrySentBefore(long term) {
-        change(
-                now ->
-                        now instanceof Stage.Sent sent && sent.term < term
-                                ? waitingAgain(sent)
-                                : now);
+        changeIfSent(sent -> sent < term, ProposalBatch::waitingAgain);
     }
 
     /** Records that no answer will arrive for the attempt that was sent for this term. */
     public void markUnanswered(long term) {
-        change(
-                now ->
-                        now instanceof Stage.Sent sent && sent.term == term
-                                ? withoutAnswer(sent)
-                                : now);
+        changeIfSent(sent -> sent == term, ProposalBatch::withoutAnswer);
     }
 
     private static Stage withoutAnswer(Stage.Sent sent) {
@@ -230,8 +219,13 @@ public final class ProposalBatch {
         return sent.overdue ? new Stage.Ended() : new Stage.Waiting();
     }
 
-    private void change(UnaryOperator<Stage> transition) {
-        stage.updateAndGet(transition);
+    /** Applies the transition if the entry was sent for a term that matches. */
+    private void changeIfSent(LongPredicate term, Function<Stage.Sent, Stage> next) {
+        stage.updateAndGet(
+                now ->
+                        now instanceof Stage.Sent sent && term.test(sent.term)
+                                ? next.apply(sent)
+                                : now);
     }
 
     private void refuse(Fault fault) {

@@ -288,7 +288,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
             Message request = RaftMessageCodec.decode(bytes);
             requireSender(request, from);
             RaftReplyContext reply = new RaftReplyContext(from, response, now.votes);
-            answer(now, request, reply).ifPresent(reply::sendResponse);
+            Optional.ofNullable(answer(now, request, reply)).ifPresent(reply::sendResponse);
         } catch (Throwable failure) { // Our outermost frame for a message from a peer.
             response.completeExceptionally(failure);
         }
@@ -306,45 +306,35 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
         }
     }
 
-    /** Handles a request. Returns the answer, or empty if the library will answer later. */
-    private Optional<Message> answer(Served served, Message request, RaftReplyContext reply)
+    /** Handles a request. Returns the answer, or null if the library will answer later. */
+    private @Nullable Message answer(Served served, Message request, RaftReplyContext reply)
             throws IOException {
         RaftServerService node = served.member;
         return switch (request) {
             case AppendEntriesRequest append -> {
                 heardMillis = runtime.steadyMillis();
                 noteCommitted(append.getCommittedIndex());
-                yield Optional.ofNullable(
-                        node.handleAppendEntriesRequest(
-                                append,
-                                closure(reply, AppendEntriesResponse.getDefaultInstance())));
+                var done = closure(reply, AppendEntriesResponse.getDefaultInstance());
+                yield node.handleAppendEntriesRequest(append, done);
             }
-            case RequestVoteRequest vote ->
-                    Optional.of(
-                            vote.getPreVote()
-                                    ? answerPreVote(served, vote)
-                                    : node.handleRequestVoteRequest(vote));
+            case RequestVoteRequest vote when vote.getPreVote() -> answerPreVote(served, vote);
+            case RequestVoteRequest vote -> node.handleRequestVoteRequest(vote);
             case TimeoutNowRequest now ->
-                    Optional.ofNullable(
-                            node.handleTimeoutNowRequest(
-                                    now, closure(reply, TimeoutNowResponse.getDefaultInstance())));
+                    node.handleTimeoutNowRequest(
+                            now, closure(reply, TimeoutNowResponse.getDefaultInstance()));
             case InstallSnapshotRequest install -> {
                 heardMillis = runtime.steadyMillis();
                 noteCommitted(install.getMeta().getLastIncludedIndex());
-                yield Optional.ofNullable(
-                        node.handleInstallSnapshot(
-                                install,
-                                closure(reply, InstallSnapshotResponse.getDefaultInstance())));
+                var done = closure(reply, InstallSnapshotResponse.getDefaultInstance());
+                yield node.handleInstallSnapshot(install, done);
             }
             case GetFileRequest file ->
-                    Optional.ofNullable(
-                            FileService.getInstance()
-                                    .handleGetFile(
-                                            file,
-                                            closure(reply, GetFileResponse.getDefaultInstance())));
+                    FileService.getInstance()
+                            .handleGetFile(
+                                    file, closure(reply, GetFileResponse.getDefaultInstance()));
             case ReadIndexRequest read -> {
                 node.handleReadIndexRequest(read, new ReadIndexReply(reply));
-                yield Optional.empty();
+                yield null;
             }
             default ->
                     throw new IOException(

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 /**
  * A file with the checksum of a snapshot's metadata file. The library stores the snapshot's last
@@ -35,9 +34,7 @@ public record SnapshotChecksum(long index, long term, int checksum) {
     }
 
     static int checksum(Path file) throws IOException {
-        CRC32C crc = new CRC32C();
-        crc.update(Files.readAllBytes(file));
-        return (int) crc.getValue();
+        return ChecksummedFile.checksum(Files.readAllBytes(file));
     }
 
     static Path meta(Path folder) {

@@ -2,11 +2,11 @@ package dev.pharos.server.cluster.raft.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.server.cluster.codec.ChecksummedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.OptionalLong;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -121,9 +121,7 @@ public final class AppliedIndexFile {
     }
 
     private static int crc(ByteBuffer bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes.slice(0, SIZE - Integer.BYTES));
-        return (int) crc.getValue();
+        return ChecksummedFile.checksum(bytes.slice(0, SIZE - Integer.BYTES));
     }
 
     /** Stops recording. Call this when the member no longer serves its state. */

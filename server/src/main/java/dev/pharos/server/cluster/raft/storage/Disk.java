@@ -11,6 +11,9 @@ import java.util.List;
  * tests can make each operation fail.
  */
 public interface Disk {
+    /** The suffix of a file that is still being written. */
+    String TEMPORARY = ".new";
+
     Path folder();
 
     /**
@@ -29,6 +32,16 @@ public interface Disk {
 
     /** Renames a file atomically, and syncs the change to disk. */
     void rename(String from, String to) throws IOException;
+
+    /** Creates or replaces a small file atomically, and syncs it to disk. */
+    default void replace(String name, ByteBuffer content) throws IOException {
+        try (OpenFile file = open(name + TEMPORARY)) {
+            file.truncate(0);
+            file.write(content, 0);
+            file.sync();
+        }
+        rename(name + TEMPORARY, name);
+    }
 
     /**
      * Deletes a file, and syncs the change to disk. So even after a crash, deletions have taken

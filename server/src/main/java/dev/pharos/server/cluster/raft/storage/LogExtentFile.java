@@ -1,11 +1,11 @@
 package dev.pharos.server.cluster.raft.storage;
 
+import dev.pharos.server.cluster.codec.ChecksummedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /**
  * A file that records the minimum extent of the log, so that a missing or shortened segment is
@@ -22,7 +22,6 @@ import java.util.zip.CRC32C;
  */
 public record LogExtentFile(SegmentName segment, long index) {
     public static final String FILE = "reach";
-    private static final String TEMPORARY = FILE + ".new";
     private static final int BYTES = 36;
     private static final long MAGIC = 0x5048_4152_4f53_5243L; // "PHAROSRC" in ASCII
     private static final int FORMAT = 1;
@@ -56,21 +55,14 @@ public record LogExtentFile(SegmentName segment, long index) {
 
     /** Replaces the file atomically, and syncs it to disk. */
     void write(Disk disk) throws IOException {
-        try (Disk.OpenFile openFile = disk.open(TEMPORARY)) {
-            openFile.truncate(0);
-            openFile.write(bytes(), 0);
-            openFile.sync();
-        }
-        disk.rename(TEMPORARY, FILE);
+        disk.replace(FILE, bytes());
     }
 
     private ByteBuffer bytes() {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES);
         bytes.putLong(MAGIC).putInt(FORMAT);
         bytes.putInt(segment.era()).putLong(segment.firstIndex()).putLong(index);
-        CRC32C checksum = new CRC32C();
-        checksum.update(bytes.duplicate().flip());
-        return bytes.putInt((int) checksum.getValue()).flip();
+        return bytes.putInt(ChecksummedFile.checksum(bytes.duplicate().flip())).flip();
     }
 
     /**

@@ -17,7 +17,6 @@ import java.util.Optional;
  * read during {@link #truncateAfter}.
  */
 final class Segment implements Closeable {
-    private static final String TEMPORARY = ".new";
 
     private final SegmentName name;
     private final Path path;
@@ -51,13 +50,7 @@ final class Segment implements Closeable {
      * the header is synced.
      */
     static Segment create(Disk disk, SegmentName name) throws IOException {
-        String unborn = name.file() + TEMPORARY;
-        try (Disk.OpenFile openFile = disk.open(unborn)) {
-            openFile.truncate(0);
-            openFile.write(name.header(), 0);
-            openFile.sync();
-        }
-        disk.rename(unborn, name.file());
+        disk.replace(name.file(), name.header());
         return open(disk, new SegmentScanner.Part(name, Optional.empty(), (_, _) -> {}));
     }
 
@@ -78,7 +71,7 @@ final class Segment implements Closeable {
      * a file.
      */
     static boolean isTemporary(String file) {
-        return file.endsWith(TEMPORARY);
+        return file.endsWith(Disk.TEMPORARY);
     }
 
     SegmentName name() {

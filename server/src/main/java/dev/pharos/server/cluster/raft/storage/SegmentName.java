@@ -1,10 +1,10 @@
 package dev.pharos.server.cluster.raft.storage;
 
+import dev.pharos.server.cluster.codec.ChecksummedFile;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32C;
 
 /**
  * The name of a segment file, which says which part of the log the file contains.
@@ -40,9 +40,7 @@ public record SegmentName(int era, long firstIndex) implements Comparable<Segmen
     ByteBuffer header() {
         ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
         header.putLong(MAGIC).putInt(FORMAT).putInt(era).putLong(firstIndex);
-        CRC32C checksum = new CRC32C();
-        checksum.update(header.duplicate().flip());
-        return header.putInt((int) checksum.getValue()).flip();
+        return header.putInt(ChecksummedFile.checksum(header.duplicate().flip())).flip();
     }
 
     @Override

@@ -5,13 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.RaftMetaStorageOptions;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
+import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.metrics.WriteTimer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.function.Consumer;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +27,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class VoteStorage implements RaftMetaStorage {
     public static final String FILE = "votes";
-    private static final String TEMPORARY = FILE + ".new";
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
     private static final byte[] HEAD = "PHVOTE\0\1".getBytes(UTF_8);
 
@@ -84,7 +83,7 @@ public final class VoteStorage implements RaftMetaStorage {
         }
         int size = bytes.flip().limit() - Integer.BYTES;
         if (size < HEAD.length + VOTE_AT
-                || bytes.getInt(size) != crc(bytes.slice(0, size))
+                || bytes.getInt(size) != ChecksummedFile.checksum(bytes.slice(0, size))
                 || !bytes.slice(0, HEAD.length).equals(ByteBuffer.wrap(HEAD))) {
             throw damaged(disk.folder().resolve(FILE));
         }
@@ -211,19 +210,8 @@ public final class VoteStorage implements RaftMetaStorage {
         byte[] vote = votedFor.toString().getBytes(UTF_8);
         ByteBuffer bytes = ByteBuffer.allocate(HEAD.length + VOTE_AT + vote.length + Integer.BYTES);
         bytes.put(HEAD).putLong(term).putInt(vote.length).put(vote);
-        bytes.putInt(crc(bytes.duplicate().flip())).flip();
-        try (Disk.OpenFile openFile = disk.open(TEMPORARY)) {
-            openFile.truncate(0);
-            openFile.write(bytes, 0);
-            openFile.sync();
-        }
-        disk.rename(TEMPORARY, FILE);
-    }
-
-    private static int crc(ByteBuffer bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes);
-        return (int) crc.getValue();
+        bytes.putInt(ChecksummedFile.checksum(bytes.duplicate().flip())).flip();
+        disk.replace(FILE, bytes);
     }
 
     private static IOException damaged(Path file) {
