@@ -141,11 +141,11 @@ final class CommandBatchCodecLaws {
         ByteBuffer newer = entry(List.of()).put(0, (byte) 3);
         assertThatThrownBy(() -> CommandBatchCodec.batch(newer))
                 .hasMessage(
-                        "an entry of version 3 (expected: at most 2; a newer Pharos has written"
-                                + " it) at byte 1 of 21");
+                        "found an entry of version 3 (expected: at most 2; it was written by a"
+                                + " newer release of Pharos) at byte 1 of 21");
         ByteBuffer unknown = CommandBatchCodec.entry(ProposalId.NONE, List.of(new byte[] {99}));
         assertThatThrownBy(() -> CommandBatchCodec.batch(unknown))
-                .hasMessageStartingWith("a command of the unknown type 99");
+                .hasMessageStartingWith("found a command of the unknown type 99");
     }
 
     /** Version 1 has no origin. */

@@ -42,7 +42,7 @@ final class ClusterFormationTest {
                         ClusterFormation.decide(
                                         clusterObservation("b", empty(), other("a", empty())))
                                 .toString())
-                .contains("a founds the cluster");
+                .contains("a is founding the cluster");
     }
 
     @Test
@@ -51,7 +51,7 @@ final class ClusterFormationTest {
                         ClusterFormation.decide(
                                         clusterObservation("a", empty(), other("b", filled())))
                                 .toString())
-                .contains("the node at 10.0.0.2:8848 has data, and founds the cluster");
+                .contains("the node at 10.0.0.2:8848 has data, so it is founding the cluster");
     }
 
     @Test
@@ -103,9 +103,9 @@ final class ClusterFormationTest {
         ClusterObservation observation = clusterObservation("a", empty(), other("b", empty()));
 
         assertThat(refusal(observation, new ClusterFormation.Join("c1")))
-                .isEqualTo(SEEN + "this node joins the cluster c1; try again in a moment");
+                .isEqualTo(SEEN + "this node is joining the cluster c1; try again in a moment");
         assertThat(refusal(observation, new ClusterFormation.Found()))
-                .isEqualTo(SEEN + "this node founds the cluster; try again in a moment");
+                .isEqualTo(SEEN + "this node is founding the cluster; try again in a moment");
     }
 
     @Test

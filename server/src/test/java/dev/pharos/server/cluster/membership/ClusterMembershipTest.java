@@ -138,7 +138,8 @@ final class ClusterMembershipTest {
         awaitRefusal(one, "2 of 3");
 
         assertThatThrownBy(() -> two.membership().formWithout("127.0.0.1:9"))
-                .hasMessageContaining("without: 127.0.0.1:9 (expected: nodes of the list ");
+                .hasMessageContaining(
+                        "without: 127.0.0.1:9 (expected: addresses from the seed list ");
         two.membership().formWithout(testCluster.entry(2));
 
         awaitVoters(List.of(one, two), "a", "b");
@@ -302,7 +303,7 @@ final class ClusterMembershipTest {
         await().untilAsserted(
                         () ->
                                 assertThat(preview(all.get(0), Optional.empty()).get(2))
-                                        .endsWith("a new node has its vote"));
+                                        .endsWith("a new node has become a voting member"));
         awaitObstacle(all.get(0), FindingKind.REPLACEMENT_AWAITED);
         await().during(Duration.ofSeconds(1)).until(() -> all.get(0).voters().size() == 3);
 
@@ -337,10 +338,11 @@ final class ClusterMembershipTest {
                         () ->
                                 assertThat(preview(all.get(0), Optional.empty()))
                                         .contains(
-                                                "127.0.0.1:2 LEAVES 0 s after no running"
-                                                        + " member lists it",
-                                                "1 of the 2 members would run, which is no"
-                                                        + " majority; start the others first"));
+                                                "127.0.0.1:2 LEAVES 0 s after the last running"
+                                                        + " member stops listing it",
+                                                "only 1 of the 2 members would be running, which is"
+                                                        + " not a majority; start the stopped"
+                                                        + " members first"));
         await().during(Duration.ofSeconds(1)).until(() -> all.get(0).voters().size() == 3);
     }
 
@@ -372,18 +374,20 @@ final class ClusterMembershipTest {
 
         assertThat(preview(asked, Optional.of(testCluster.list(1, 2, 3))))
                 .containsExactly(
-                        "127.0.0.1:1 LEAVES 0 s after no running member lists it, and a new"
-                                + " node has its vote; now listed by 127.0.0.1:1, 127.0.0.1:2,"
-                                + " 127.0.0.1:3",
+                        "127.0.0.1:1 LEAVES 0 s after the last running member stops listing it, but"
+                                + " not before a new node has become a voting member; currently"
+                                + " listed by 127.0.0.1:1, 127.0.0.1:2, 127.0.0.1:3",
                         "127.0.0.1:2 STAYS ",
                         "127.0.0.1:3 STAYS ",
-                        "127.0.0.1:4 JOINS once it runs, and one member lists it");
+                        "127.0.0.1:4 JOINS once it is running and at least one member lists it");
         assertThat(preview(asked, Optional.of(testCluster.list(0, 1, 2, 3))))
-                .endsWith("4 members survive no more failures than 3; list an odd number");
+                .endsWith(
+                        "a cluster of 4 members survives no more failures than a cluster of 3; list"
+                                + " an odd number of nodes");
         assertThat(preview(asked, Optional.of("typo.example,10.0.0.1,10.0.0.2")))
                 .contains(
                         "the name typo.example resolves to no address",
-                        "the list names none of the members; is it that of another cluster?");
+                        "the list names none of the members; it may belong to another cluster");
         assertThat(preview(asked, Optional.of("127.0.0.1:1\n127.0.0.1:x")).getLast())
                 .startsWith("the list line 2: ");
         assertThat(
@@ -498,7 +502,7 @@ final class ClusterMembershipTest {
         testCluster.stop(all.get(2));
 
         assertThatThrownBy(() -> testCluster.start(2, "c", testCluster.list(0, 1, 2), false))
-                .hasMessageContaining("its log is gone");
+                .hasMessageContaining("its Raft log is missing");
     }
 
     @Test

@@ -54,8 +54,8 @@ final class DiskSpaceGuardTest {
                 .isEqualTo(
                         new Fault.Unavailable(
                                 "no space left for /some/folder: 8388607 bytes are left, 8388608"
-                                        + " kept",
-                                "make room; no restart is needed"));
+                                        + " must stay free",
+                                "free some disk space; no restart is needed"));
         free.incrementAndGet();
         await().until(() -> !availability.isFull());
     }

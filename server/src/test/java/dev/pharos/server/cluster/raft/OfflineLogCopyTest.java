@@ -70,7 +70,7 @@ final class OfflineLogCopyTest {
     void refusesAMemberWithoutData() throws IOException {
         Path empty = Files.createDirectory(folder.resolve("empty"));
         assertThatThrownBy(() -> OfflineLogCopy.write(empty, folder.resolve("copy"), "a", true))
-                .hasMessage(empty + " has no data of its cluster yet");
+                .hasMessage(empty + " has no cluster data yet");
     }
 
     /** Returns what a node alone reads from this folder; it accepts writes, too. */

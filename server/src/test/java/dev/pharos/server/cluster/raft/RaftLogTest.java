@@ -188,7 +188,7 @@ final class RaftLogTest {
             List<CompletionStage<ConfigOutcome>> sent = appendUntilRefused(log);
             assertThat(fault(log.append(remove("b"))).message())
                     .contains("no space left")
-                    .endsWith("make room; no restart is needed");
+                    .endsWith("free some disk space; no restart is needed");
             assertThat(faults(sent))
                     .as("at once, as they may be written when there is space")
                     .hasOnlyElementsOfType(Fault.OutcomeUnknown.class);
@@ -213,7 +213,8 @@ final class RaftLogTest {
             try (RaftLog log = start(new RecordingState(), disk)) {
                 answer(log.barrier()); // what has been reserved is not used up yet
             } catch (IOException e) {
-                assertThat(e).hasMessageContaining("no space left", "make room, then start");
+                assertThat(e)
+                        .hasMessageContaining("no space left", "free some disk space, then start");
                 break;
             }
         }

@@ -107,7 +107,8 @@ final class RaftMembersTest {
         await().until(() -> group.member(to).status().role() == RaftRole.LEADER);
         assertThat(fault(leader.transferLeadership(group.id(to))).getMessage())
                 .contains(
-                        "leadership was not transferred: the node that was asked no longer leads");
+                        "leadership was not transferred: the node that was asked is no longer the"
+                                + " leader");
     }
 
     /** Cut off as soon as its vote counts, before it knows of any member. */
@@ -282,7 +283,7 @@ final class RaftMembersTest {
     private static long countFailed(ListAppender<ILoggingEvent> lines) {
         synchronized (lines) { // as the appender does when it adds a line
             return lines.list.stream()
-                    .filter(line -> line.getMessage().startsWith("no snapshot could be received"))
+                    .filter(line -> line.getMessage().startsWith("could not receive a snapshot"))
                     .count();
         }
     }
@@ -317,8 +318,8 @@ final class RaftMembersTest {
         ThreeMembersInProcess.RunningMember follower = group.member(group.follower());
         NodeId nobody = new NodeId("nobody");
         assertThat(fault(follower.log().group().add(nobody)))
-                .hasMessageContaining("node nobody is not added: this node does not lead");
-        assertThat(fault(leader.log().group().add(nobody))).hasMessageContaining("is not added");
+                .hasMessageContaining("node nobody was not added: this node is not the leader");
+        assertThat(fault(leader.log().group().add(nobody))).hasMessageContaining("was not added");
         assertThat(leader.log().group().members()).hasSize(3);
         answer(leader.log().append(remove("goes on")));
     }

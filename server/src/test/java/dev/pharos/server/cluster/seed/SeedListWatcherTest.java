@@ -86,7 +86,7 @@ final class SeedListWatcherTest {
         }
         Files.writeString(file, "10.0.0.11\n10.0.0.12\0\0\0");
         assertThatThrownBy(() -> open(new SeedListWatcher.Location.InFile(file), 0, List.of()))
-                .hasMessageStartingWith(file + " line 2: NUL characters in the line");
+                .hasMessageStartingWith(file + " line 2: the line contains NUL characters");
     }
 
     @Test

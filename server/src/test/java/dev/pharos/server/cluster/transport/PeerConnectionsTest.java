@@ -145,7 +145,7 @@ final class PeerConnectionsTest {
 
         assertThatThrownBy(() -> ask(one, "two", "hello"))
                 .hasCauseInstanceOf(IOException.class)
-                .hasMessageContaining("does not answer that yet");
+                .hasMessageContaining("does not handle this kind of request yet");
     }
 
     @Test
@@ -254,7 +254,7 @@ final class PeerConnectionsTest {
         one.setTargets(List.of(at(two)));
 
         awaitProblem(one, 0, "belongs to the cluster blue");
-        awaitProblem(one, 0, "to red");
+        awaitProblem(one, 0, "belongs to the cluster red");
         assertThat(one.status().getFirst().handshake().orElseThrow().cluster()).contains("blue");
     }
 
@@ -331,7 +331,7 @@ final class PeerConnectionsTest {
     void closesAConnectionWithoutAuthentication() throws Exception {
         PeerConnections one = nodeWithShortSilence();
 
-        assertThat(answerTo(one, hello("two"))).contains("no authentication within 500 ms");
+        assertThat(answerTo(one, hello("two"))).contains("did not authenticate within 500 ms");
     }
 
     @Test

@@ -173,7 +173,8 @@ final class HistoryFilesTest {
         Path file = snapshot.resolve(names(snapshot).getFirst());
         Files.write(file, HistoryFileHeader.of(2, 1).array());
         assertThatThrownBy(() -> open().adopt(snapshot, List.of()))
-                .hasMessageContaining("has version 2 (expected: 1; a newer Pharos has written it)");
+                .hasMessageContaining(
+                        "has version 2 (expected: 1; it was written by a newer release of Pharos)");
     }
 
     @Test

@@ -24,6 +24,6 @@ final class BackupFileTest {
         Path file = Files.write(folder.resolve("backup"), bytes);
 
         assertThatThrownBy(() -> BackupFile.unpack(file, folder))
-                .hasMessage(file + " is damaged: a file's name is no text");
+                .hasMessage(file + " is damaged: a file name in it is not valid text");
     }
 }
