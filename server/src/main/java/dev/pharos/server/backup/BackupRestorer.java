@@ -19,17 +19,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Restores a backup into the data folder of a stopped node. Everything is written and checked in a
- * subfolder before existing data is touched, and no node starts on the folder before the restore is
- * complete.
+ * Restores a backup into the data folder of a stopped node. The backup is unpacked and checked in a
+ * subfolder before any existing data is touched. No node can start on the folder until the restore
+ * is complete.
  */
 public final class BackupRestorer {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
     private static final String ASIDE = "before-restore-";
 
     /**
-     * Entries that are not moved aside: the lock, the log files, the choice of the store and the
-     * restore's own folder.
+     * The files and folders that are not moved aside: the lock file, the logs, the file that
+     * records the store, and the restore's working folder.
      */
     private static final List<String> STAYING =
             List.of("pharos.lock", "logs", DataFolder.STORE, DataFolder.RESTORING);
@@ -37,12 +37,12 @@ public final class BackupRestorer {
     private BackupRestorer() {}
 
     /**
-     * Restores the backup as initial state of a new Raft group with this node as only member.
+     * Restores the backup as the initial state of a new Raft group, whose only member is this node.
      *
-     * @param force whether existing data is moved into a subfolder
-     * @param policy for a database that the node then starts with
-     * @return that subfolder, if there was data
-     * @throws IOException when the backup cannot be restored
+     * @param force whether to move existing data into a subfolder, instead of failing
+     * @param policy what the next start does if the node has a database
+     * @return the subfolder with the previous data, if there was any
+     * @throws IOException if the backup cannot be restored
      */
     public static Optional<Path> restoreTo(
             DataFolder folder, Path backup, boolean force, RestorePolicy policy)
@@ -81,8 +81,8 @@ public final class BackupRestorer {
 
     /**
      * Removes the users and permissions from an unpacked backup. The node then takes the accounts
-     * from the kept database, so a removed user or a replaced password is not valid again at any
-     * time.
+     * from the database. This ensures that a removed user or an old password never becomes valid
+     * again, not even briefly.
      */
     private static void dropUsers(Path unpacked) throws IOException {
         Path state = unpacked.resolve(StateSnapshotFile.NAME);

@@ -33,8 +33,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Makes backups of a node with its configurations in MySQL. They have the form of all other
- * backups, so a node with any storage can be restored from them.
+ * Takes backups of a node whose configurations are in MySQL. These backups have the usual format,
+ * so they can be restored into a node with any storage.
  */
 public record DatabaseBackup(
         NodeRuntime runtime,
@@ -52,7 +52,10 @@ public record DatabaseBackup(
         return CompletableFuture.supplyAsync(() -> write(settledSnapshot()), runtime.tasks());
     }
 
-    /** While a request is being published, only the database knows whether it has been. */
+    /**
+     * Takes a snapshot at a moment when no change request is being published. During a publication,
+     * only the database knows whether the changes were made, so the snapshot could be inconsistent.
+     */
     private StateSnapshot settledSnapshot() {
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
             ReviewView before = state.of(ReviewState.SUBJECT).view();
@@ -66,7 +69,7 @@ public record DatabaseBackup(
             LockSupport.parkNanos(ATTEMPT_PAUSE.toNanos());
         }
         throw FaultException.unavailable(
-                "no backup: change requests are being published", "try again");
+                "no backup was taken, because change requests are being published", "try again");
     }
 
     private Backup write(StateSnapshot snapshot) {
@@ -80,7 +83,8 @@ public record DatabaseBackup(
                 throw e;
             }
         } catch (IOException e) {
-            throw FaultException.unavailable("no backup: " + e.getMessage(), "see the log file");
+            throw FaultException.unavailable(
+                    "no backup was taken: " + e.getMessage(), "see the log file");
         }
     }
 
@@ -103,8 +107,8 @@ public record DatabaseBackup(
     }
 
     /**
-     * Copies the bodies of the history out of the database. Rows are numbered anew: a data folder
-     * has a file for each series without gaps, and the ids of a database have many.
+     * Copies the bodies of the history out of the database, and renumbers the rows. A data folder
+     * needs one file for each run of consecutive numbers, and the ids in a database have many gaps.
      */
     private ConfigState.Snapshot withHistory(ConfigState.Snapshot configs, HistoryFiles history) {
         Map<Long, HistoryRow> rows = new HashMap<>();
@@ -150,7 +154,7 @@ public record DatabaseBackup(
                 row.changed());
     }
 
-    /** Returns the largest id, after which a data folder continues. */
+    /** Returns the largest id in use. A restored node assigns new ids above it. */
     private static long lastId(ConfigState.Snapshot configs) {
         return configs.views().stream().flatMap(DatabaseBackup::ids).reduce(0L, Math::max);
     }

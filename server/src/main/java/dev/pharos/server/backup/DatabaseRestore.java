@@ -14,7 +14,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongFunction;
 
 /**
- * Completes a restore in the database, at the first start after it. Thread: one at a time; blocks.
+ * Writes a restored backup into the database when the node starts for the first time after the
+ * restore. Not thread-safe. The methods block the caller.
  */
 public final class DatabaseRestore implements AutoCloseable {
     private static final int LOCK_ATTEMPTS_MAX = 100;
@@ -25,8 +26,10 @@ public final class DatabaseRestore implements AutoCloseable {
     private final Optional<NacosAccounts.Exchange> accountTables;
 
     /**
-     * Locks the accounts unless the database keeps them. Order: before the node's log starts, or
-     * nodes that join would take the accounts over as they are.
+     * Locks the account tables, unless the policy keeps the database unchanged.
+     *
+     * <p>Create this object before the node's log starts. Otherwise joining nodes would adopt the
+     * accounts from the database before they are restored.
      */
     public DatabaseRestore(PendingRestore pending, DatabaseStore configs, NacosAccounts accounts)
             throws IOException {
@@ -55,12 +58,12 @@ public final class DatabaseRestore implements AutoCloseable {
             LockSupport.parkNanos(LOCK_PAUSE.toNanos());
         }
         throw new IOException(
-                "another node uses the accounts in the database, so nothing was restored yet"
-                        + " (expected: stop all other nodes, and start this one first)");
+                "another node is using the accounts in the database, so nothing was restored yet"
+                        + " (stop all other nodes, and start this node first)");
     }
 
     /**
-     * Writes a backup as the policy says.
+     * Writes the backup into the database, or keeps the database, depending on the policy.
      *
      * @param bodies returns the body of a history row in the backup
      */
@@ -83,8 +86,8 @@ public final class DatabaseRestore implements AutoCloseable {
     }
 
     /**
-     * Refuses the start if the backup would bring back accounts that the database has removed or
-     * changed.
+     * Refuses the start if the backup would bring back accounts that have since been removed or
+     * changed in the database.
      */
     private void requireSameAccounts(AccessView backup) throws IOException {
         long revived = AccountRestore.countRevived(accountTables.orElseThrow(), backup);

@@ -13,15 +13,15 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A restore whose configurations are in the data folder only. The next start completes it, because
- * only a start knows for certain whether the node has a database.
+ * A restore that has written the data folder, but not yet the database. The next start completes
+ * it, because only a starting node knows for certain whether it has a database.
  *
- * @param backup the file that was restored, for messages
+ * @param backup the path of the restored file, for use in messages
  */
 public record PendingRestore(Path folder, RestorePolicy policy, String backup) {
     private static final String NAME = "restored";
 
-    /** Returns the restore that a data folder waits for, if any. */
+    /** Returns the pending restore of a data folder, if there is one. */
     public static Optional<PendingRestore> read(Path folder) throws IOException {
         Path file = folder.resolve(NAME);
         if (!Files.exists(file)) {
@@ -36,20 +36,23 @@ public record PendingRestore(Path folder, RestorePolicy policy, String backup) {
         return Optional.of(new PendingRestore(folder, policy, words[words.length - 1]));
     }
 
-    /** Durable on return. */
+    /**
+     * Records this restore in the data folder. The record is safely on disk when this method
+     * returns.
+     */
     public void write() throws IOException {
         AtomicFile.write(folder, NAME, policy + " " + backup);
     }
 
-    /** Durable on return, so that no later start repeats the restore. */
+    /** Deletes the record of this restore durably, so that no later start repeats the restore. */
     public void complete() throws IOException {
         Files.deleteIfExists(folder.resolve(NAME));
         FileUtils.sync(folder);
     }
 
     /**
-     * Completes the restore for a node that has no database. Fails: if the restore has left out the
-     * accounts, because the node would start without users.
+     * Completes the restore for a node that has no database. Fails if the restore has left out the
+     * accounts, because the node would then start without users.
      */
     public void completeWithoutDatabase() throws IOException {
         if (policy == RestorePolicy.KEEP) {
@@ -68,7 +71,10 @@ public record PendingRestore(Path folder, RestorePolicy policy, String backup) {
                 .formatted(ShellWords.quoted(backup), ShellWords.quoted(folder.toString()));
     }
 
-    /** Returns the commands that settle a difference between backup and database. */
+    /**
+     * Returns advice that names the commands for resolving a difference between the backup and the
+     * database.
+     */
     String remedy() {
         String command = forcedCommand();
         return "to replace the configurations and accounts in the database, run `"

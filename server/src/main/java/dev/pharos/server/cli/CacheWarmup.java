@@ -18,21 +18,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts a cluster under typical load while the AOT cache of one node is recorded, so that the cache
- * has the classes and method profiles that nodes need first. Called by {@code ./pharos}; not a
- * command for users.
+ * Puts typical load on a cluster while the JVM of one node records its AOT cache. The cache then
+ * contains the classes and method profiles that a node needs right after its start.
+ *
+ * <p>The script {@code ./pharos} runs this class. It is not a command for users.
  */
 final class CacheWarmup {
     private static final Logger LOG = LoggerFactory.getLogger(CacheWarmup.class);
 
-    /** Rounds of each client, with the recorded node as the leader and again as a follower. */
+    /**
+     * The number of rounds that each client runs. The rounds run twice: first with the recorded
+     * node as the leader, then as a follower.
+     */
     private static final int ROUNDS = 100;
 
     private static final int CLIENTS = 8;
     private static final int GRPC_OFFSET = 1000;
     private static final int NAMES = 50;
 
-    /** Rounds after which a client leaves and another one comes. */
+    /** The number of rounds after which a client closes its connection and opens a new one. */
     private static final int CONNECTION_ROUNDS = 10;
 
     private static final String GROUP = "DEFAULT_GROUP";
@@ -43,14 +47,14 @@ final class CacheWarmup {
     private final List<Integer> ports;
     private final AtomicInteger refused = new AtomicInteger();
 
-    /** {@code ports}: HTTP ports of nodes on loopback; the first node gets most requests. */
+    /** Takes the HTTP ports of nodes on loopback. The first node gets most of the requests. */
     CacheWarmup(List<Integer> ports) {
         this.ports = ports;
     }
 
     /**
-     * Arguments: the HTTP ports of a cluster whose data can be overwritten; first the recorded
-     * node.
+     * Runs the load. The arguments are the HTTP ports of a cluster whose data may be overwritten.
+     * The first port belongs to the node that records its cache.
      */
     public static void main(String[] arguments) throws Exception {
         List<Integer> ports = Stream.of(arguments).map(Integer::valueOf).toList();
@@ -62,16 +66,22 @@ final class CacheWarmup {
                             Map.of(),
                             Map.of("to", LOOPBACK + ":" + leader));
             if (!moved.isSuccess()) {
-                LOG.warn("the lead was not moved to port {}: {}", leader, moved.body());
+                LOG.warn(
+                        "could not transfer the leadership to the node on port {}: {}",
+                        leader,
+                        moved.body());
             }
             int refused = new CacheWarmup(ports).run(ROUNDS);
             if (refused > 0) {
-                LOG.warn("{} requests were refused", refused);
+                LOG.warn("the cluster refused {} warm-up requests; this does no harm", refused);
             }
         }
     }
 
-    /** Returns the number of refused requests; on a busy machine some are, which does no harm. */
+    /**
+     * Runs all clients and returns the number of refused requests. A busy machine refuses some
+     * requests, which does no harm.
+     */
     int run(int rounds) throws ExecutionException, InterruptedException {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Callable<Void>> clients =
@@ -132,7 +142,10 @@ final class CacheWarmup {
                         ",'listen':true,'configListenContexts':[{" + config + ",'md5':''}]"));
     }
 
-    /** Nodes probe persistent instances, so each instance has the address of the node itself. */
+    /**
+     * Sends typical HTTP requests. Each instance gets the address of the node itself, because the
+     * node runs health checks against persistent instances.
+     */
     private void useHttp(int port, String name, int round) throws IOException {
         NodeClient node = node(port);
         Map<String, String> config =

@@ -34,35 +34,36 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Main class of the command {@code pharos} for operators. */
+/** The main class of {@code pharos}, the command line for operators. */
 @Command(
         name = "pharos",
-        description = "Manage a node; by default the one that runs in this folder.",
+        description =
+                "Manage a Pharos node. By default, commands use the node that runs in this folder.",
         synopsisSubcommandLabel = "COMMAND",
         versionProvider = CliMain.Version.class,
         footer = {
             "",
             "Examples:",
             "  pharos status",
-            "  pharos doctor               what is wrong, and what helps",
+            "  pharos doctor               find problems and show how to fix them",
             "  pharos config put app.yaml app.yaml --group shop",
             "  pharos config get app.yaml --group shop",
             "  pharos config diff app.yaml --group shop",
-            "  pharos config sync configs  how a folder in Git differs from its namespace",
-            "  pharos request list         changes that wait for a review",
+            "  pharos config sync configs  compare a local folder with its namespace",
+            "  pharos request list         list the changes that wait for a review",
             "  pharos service list --json",
             "  pharos cluster token",
-            "  pharos drain                before a stop for maintenance",
-            "  pharos user reset nacos     new password for the administrator",
-            "  pharos settings             settings that a node would start with",
+            "  pharos drain                move clients away before you stop the node",
+            "  pharos user reset nacos     give the administrator a new password",
+            "  pharos settings             show the settings that a node would start with",
             "  pharos migrate import --nacos 10.0.0.5:8848",
             "  pharos backup /backups/pharos.backup",
             "  pharos restore /backups/pharos.backup --verify",
-            "  . <(pharos completion)      tab completion in bash and zsh",
+            "  . <(pharos completion)      turn on tab completion in bash and zsh",
             "",
-            "Exit codes: 0 success; 1 negative answer: not found, different, not ready;",
-            "2 failure: invalid command line, refused, not readable;",
-            "3 the node does not run or does not answer. No other node is asked instead."
+            "Exit codes: 0 success; 1 negative answer (not found, different or not ready);",
+            "2 failure (invalid command line, refused request or unreadable file);",
+            "3 the node is not running or does not answer. The command tries no other node."
         })
 public final class CliMain {
 
@@ -90,7 +91,7 @@ public final class CliMain {
     CliMain() {}
 
     public static void main(String[] words) {
-        // A terminal of Windows shows its own code page, such as GBK.
+        // A Windows terminal expects output in its own code page, such as GBK.
         Charset charset =
                 Platform.IS_WINDOWS && Platform.hasTerminal() ? System.out.charset() : UTF_8;
         PrintWriter out = new PrintWriter(System.out, true, charset);
@@ -109,7 +110,11 @@ public final class CliMain {
                 .execute(words);
     }
 
-    /** Reading the options of all commands takes longer than most commands do. */
+    /**
+     * Returns only the command with the given name, or all commands if none has that name. This
+     * saves time, because loading the options of all commands takes longer than running most
+     * commands.
+     */
     private static List<Class<?>> commandsFor(String word) {
         return COMMANDS.stream()
                 .filter(type -> type != CompletionCli.class)
@@ -119,7 +124,7 @@ public final class CliMain {
                 .orElse(COMMANDS);
     }
 
-    /** Declares {@code --help} for all commands; the library implements it. */
+    /** Declares {@code --help} for all commands. Picocli implements the option. */
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,

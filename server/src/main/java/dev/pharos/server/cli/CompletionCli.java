@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Command {@code completion}: prints the script that completes all commands. */
+/** The command {@code completion}, which prints the shell script for tab completion. */
 @Command(
         name = "completion",
         description = "Print the script for tab completion.",

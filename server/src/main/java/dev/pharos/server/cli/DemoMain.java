@@ -34,7 +34,10 @@ final class DemoMain {
         this.node = node;
     }
 
-    /** Arguments: the data folder of one node, and the HTTP ports of all. */
+    /**
+     * Stores the samples. The first argument is the data folder of one node. The remaining
+     * arguments are the HTTP ports of all nodes.
+     */
     public static void main(String[] arguments) {
         try {
             DemoMain demo = new DemoMain(new TargetNode(Path.of(arguments[0])).client());
@@ -44,14 +47,15 @@ final class DemoMain {
                 demo.addInstances(Integer.parseInt(arguments[i]), "zone-" + i);
             }
         } catch (IOException e) {
-            System.err.println("pharos: the samples cannot be stored: " + e.getMessage());
+            System.err.println("pharos: cannot store the sample data: " + e.getMessage());
             System.exit(1);
         }
     }
 
     private void addConfigurations() throws IOException {
         publish("orders.yaml", "yaml", ORDERS.formatted(3));
-        publish("orders.yaml", "yaml", ORDERS.formatted(5)); // for a history with a difference
+        // A second version gives the history a difference to show.
+        publish("orders.yaml", "yaml", ORDERS.formatted(5));
         publish("payments.properties", "properties", PAYMENTS);
         publish("features.json", "json", FEATURES);
     }
@@ -70,7 +74,10 @@ final class DemoMain {
                         content));
     }
 
-    /** The ports of a node stand in for programs, so the health checks notice when it is killed. */
+    /**
+     * Registers two sample instances. They use the ports of a node, so their health checks fail
+     * when that node is killed.
+     */
     private void addInstances(int port, String zone) throws IOException {
         register("orders", port, zone);
         register("payments", port + GRPC_OFFSET, zone);
@@ -92,7 +99,7 @@ final class DemoMain {
                         "zone=" + zone));
     }
 
-    /** Repeats a write while the new cluster is not ready for it. */
+    /** Sends a write, and retries it until the new cluster is ready. */
     private void send(String path, Map<String, String> form) throws IOException {
         long end = System.nanoTime() + READY_MAX.toNanos();
         NodeClient.Response response = node.send(path, Map.of(), form);

@@ -8,13 +8,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Main class of {@code shutdown.cmd}: stops the node of a data folder, and waits for its end. */
+/**
+ * The main class of {@code shutdown.cmd}. It stops the node that uses a data folder, and waits
+ * until the node has exited.
+ */
 final class ShutdownMain {
     private static final Duration STOPPING_MAX = Duration.ofSeconds(60);
 
     private ShutdownMain() {}
 
-    /** Argument: the data folder. */
+    /** Stops the node. The only argument is its data folder. */
     public static void main(String[] arguments) throws InterruptedException {
         try {
             System.out.println(stop(Path.of(arguments[0])));
@@ -36,10 +39,12 @@ final class ShutdownMain {
             while (DataFolder.runningNodeNote(data).isPresent()) {
                 if (System.nanoTime() - end > 0) {
                     throw new IOException(
-                            "the node still runs after %d s (%s); taskkill /f /%s ends it for sure"
-                                    .formatted(STOPPING_MAX.toSeconds(), pid, pid));
+                            "the node is still running after %d s (%s); to force it to stop, run"
+                                    + " taskkill /f /%s"
+                                            .formatted(STOPPING_MAX.toSeconds(), pid, pid));
                 }
-                stopFile.create(); // each time, because a node that is starting deletes it
+                // The file is created again in each round, because a starting node deletes it.
+                stopFile.create();
                 Thread.sleep(StopFile.INTERVAL);
             }
         } catch (AccessDeniedException e) {
@@ -48,7 +53,8 @@ final class ShutdownMain {
                             + data
                             + " ("
                             + pid
-                            + ") is another user's: that user, or an administrator, can stop it",
+                            + ") belongs to another user; stop it as that user or as an"
+                            + " administrator",
                     e);
         } finally {
             stopFile.delete();

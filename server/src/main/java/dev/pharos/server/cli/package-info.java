@@ -1,4 +1,4 @@
-/** The operators' command line, and backup and restore of a node that is not running. */
+/** The command line for operators. It can also back up and restore a node that is not running. */
 @NullMarked
 package dev.pharos.server.cli;
 

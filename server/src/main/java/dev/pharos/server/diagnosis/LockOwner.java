@@ -8,24 +8,31 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the process that has locked a file, from {@code /proc} of Linux. */
+/** Finds the process that has locked a file. It reads {@code /proc}, so it works only on Linux. */
 public final class LockOwner {
     private static final Path LOCKS = Path.of("/proc/locks");
 
-    /** A lock that is held: its pid, and the inode behind the device. */
+    /**
+     * Matches a line of {@code /proc/locks} that describes a held lock. The groups are the pid and
+     * the inode.
+     */
     private static final Pattern LOCK =
             Pattern.compile("\\d+: POSIX +\\w+ +\\w+ +(\\d+) \\w+:\\w+:(\\d+) .*");
 
     private LockOwner() {}
 
-    /** Returns the process, if this user may see its files. Blocks. */
+    /**
+     * Returns the process that has locked the file, if this user may see its open files. Blocks the
+     * caller.
+     */
     public static Optional<ProcessHandle> find(Path file) {
         if (!Files.isReadable(LOCKS)) {
             return Optional.empty();
         }
         try {
             String inode = Files.getAttribute(file, "unix:ino").toString();
-            // Not told by the device: for some file systems the table has another one than stat.
+            // Checks the path instead of the device number. For some file systems, /proc/locks
+            // shows a different device than stat.
             Set<String> path = Set.of(file.toRealPath().toString());
             return Files.readAllLines(LOCKS).stream()
                     .map(LOCK::matcher)
@@ -35,7 +42,7 @@ public final class LockOwner {
                     .filter(pid -> PortOwner.holdsAny(pid, path))
                     .flatMap(pid -> ProcessHandle.of(pid).stream())
                     .findFirst();
-        } catch (IOException _) { // the file was removed meanwhile
+        } catch (IOException _) { // The file has just been removed.
             return Optional.empty();
         }
     }

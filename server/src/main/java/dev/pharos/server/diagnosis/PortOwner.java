@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds the process that keeps a TCP address from being bound, from {@code /proc} of Linux. */
+/**
+ * Finds the process that already listens at a TCP address. It reads {@code /proc}, so it works only
+ * on Linux.
+ */
 public final class PortOwner {
     private static final Path PROC = Path.of("/proc");
     private static final String LISTENING = "0A";
@@ -31,7 +34,9 @@ public final class PortOwner {
 
     private PortOwner() {}
 
-    /** Returns the process, if this user may see it. Blocks. */
+    /**
+     * Returns the process that occupies the address, if this user may see it. Blocks the caller.
+     */
     public static Optional<ProcessHandle> find(InetSocketAddress wanted) {
         Set<String> sockets = sockets(wanted);
         return ProcessHandle.allProcesses()
@@ -39,7 +44,10 @@ public final class PortOwner {
                 .findFirst();
     }
 
-    /** Returns its name and id, as far as this user may see them. Blocks. */
+    /**
+     * Returns the name and pid of the process that occupies the address, or "another program" if it
+     * is unknown. Blocks the caller.
+     */
     public static Phrase describe(InetSocketAddress wanted) {
         return find(wanted).map(PortOwner::describe).orElse(new Phrase("another program", "其他程序"));
     }
@@ -50,7 +58,7 @@ public final class PortOwner {
                 .with(name(process), process.pid());
     }
 
-    /** Only the program is named: its arguments may contain secrets. */
+    /** Returns the name of the program without its arguments, which may contain secrets. */
     private static String name(ProcessHandle process) {
         return process.info()
                 .command()
@@ -58,7 +66,10 @@ public final class PortOwner {
                 .orElse("?");
     }
 
-    /** Returns the sockets in the way. Others may have the same port at another address. */
+    /**
+     * Returns the sockets that conflict with the wanted address. Sockets that use the same port at
+     * another address do not conflict.
+     */
     private static Set<String> sockets(InetSocketAddress wanted) {
         InetAddress host = wanted.getAddress();
         Map<String, InetAddress> listeners = listeners(wanted.getPort());
@@ -73,7 +84,8 @@ public final class PortOwner {
                             || (at.isAnyLocalAddress() && isSameFamily)) {
                         sure.add(socket);
                     } else if (at.isAnyLocalAddress() && at instanceof Inet6Address) {
-                        likely.add(socket); // the table does not show if it takes IPv4 too
+                        // The kernel's table does not show whether this socket also accepts IPv4.
+                        likely.add(socket);
                     }
                 });
         return sure.isEmpty() ? likely : sure;
@@ -94,13 +106,16 @@ public final class PortOwner {
                                 "socket:[" + row[INODE] + "]", host(row[ADDRESS].replace(end, "")));
                     }
                 }
-            } catch (IOException _) { // another system, or no IPv6
+            } catch (IOException _) { // This is not Linux, or IPv6 is disabled.
             }
         }
         return sockets;
     }
 
-    /** The kernel prints an address as words of 32 bits, in the byte order of the machine. */
+    /**
+     * Parses an address from the kernel's table, which prints it as 32-bit words in the machine's
+     * byte order.
+     */
     private static InetAddress host(String hex) throws UnknownHostException {
         ByteBuffer words = ByteBuffer.wrap(HexFormat.of().parseHex(hex));
         byte[] bytes = new byte[words.remaining()];
@@ -115,7 +130,8 @@ public final class PortOwner {
     static boolean holdsAny(long pid, Set<String> targets) {
         try (Stream<Path> files = Files.list(PROC.resolve(pid + "/fd"))) {
             return files.map(PortOwner::target).anyMatch(targets::contains);
-        } catch (IOException | UncheckedIOException _) { // of another user, or ended
+            // The process belongs to another user, or has ended.
+        } catch (IOException | UncheckedIOException _) {
             return false;
         }
     }
@@ -123,7 +139,7 @@ public final class PortOwner {
     private static String target(Path link) {
         try {
             return Files.readSymbolicLink(link).toString();
-        } catch (IOException _) { // closed meanwhile
+        } catch (IOException _) { // The file has just been closed.
             return "";
         }
     }

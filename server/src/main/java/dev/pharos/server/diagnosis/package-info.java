@@ -1,4 +1,7 @@
-/** Keeps and logs findings: conditions that need an operator, with cause, place and remedy. */
+/**
+ * Keeps and logs findings. A finding is a condition that needs an operator, and has a cause, a
+ * place and a remedy.
+ */
 @NullMarked
 package dev.pharos.server.diagnosis;
 

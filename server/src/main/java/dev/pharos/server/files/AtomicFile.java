@@ -8,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 
-/** Writes small files atomically: readers see the old or the new content, never a part. */
+/**
+ * Writes small files atomically. Readers see either the old or the new content, never a partial
+ * write.
+ */
 public final class AtomicFile {
     private AtomicFile() {}
 
@@ -18,11 +21,10 @@ public final class AtomicFile {
     }
 
     /**
-     * Replaces a file by a temporary file that {@code writer} fills. This survives a crash of the
-     * process, but not of the machine.
+     * Lets {@code writer} fill a temporary file, and then renames that file to replace the target.
+     * The result survives a crash of the process, but not a crash of the machine.
      */
     public static void replace(Path file, Path temporary, Writer writer) throws IOException {
-
         writer.writeTo(temporary);
         Files.move(temporary, file, ATOMIC_MOVE);
     }
@@ -44,7 +46,8 @@ public final class AtomicFile {
     }
 
     /**
-     * Replaces the content of the file {@code name} by a line. Durable on return.
+     * Replaces the content of the file {@code name} with one line. The line is safely on disk when
+     * this method returns.
      *
      * @param attributes the attributes of the new file, such as its permissions
      */
@@ -58,7 +61,7 @@ public final class AtomicFile {
                 });
     }
 
-    /** Does the same for a secret: only the user of this process can read the file. */
+    /** Works like {@link #write}, but only the user of this process can read the file. */
     public static void writeSecret(Path folder, String name, String secret) throws IOException {
         write(folder, name, secret, FileUtils.ownerOnly(folder));
     }

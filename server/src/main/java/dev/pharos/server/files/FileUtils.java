@@ -18,8 +18,11 @@ public final class FileUtils {
     private FileUtils() {}
 
     /**
-     * Makes a file durable; of a folder, the created, renamed and deleted entries. Windows cannot
-     * sync a folder, and silently skips a file that is only open for reading.
+     * Flushes a file to disk. For a folder, this flushes the creation, renaming and deletion of its
+     * entries.
+     *
+     * <p>Windows cannot sync a folder, so folders are skipped there. It also silently ignores the
+     * sync of a file that is open only for reading, so files are opened for writing there.
      */
     public static void sync(Path fileOrFolder) throws IOException {
         if (Platform.IS_WINDOWS && Files.isDirectory(fileOrFolder)) {
@@ -32,8 +35,8 @@ public final class FileUtils {
     }
 
     /**
-     * Returns the attributes of a new file in this folder that only its owner can read; none on
-     * Windows.
+     * Returns the attributes that make a new file in this folder readable only by its owner. The
+     * array is empty on Windows.
      */
     public static FileAttribute<?>[] ownerOnly(Path folder) {
         return folder.getFileSystem().supportedFileAttributeViews().contains("posix")

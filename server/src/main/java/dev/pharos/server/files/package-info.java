@@ -1,4 +1,4 @@
-/** Operations on files and folders that the JDK lacks. */
+/** Operations on files and folders that the JDK does not provide. */
 @NullMarked
 package dev.pharos.server.files;
 

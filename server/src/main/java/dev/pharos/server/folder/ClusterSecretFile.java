@@ -11,8 +11,8 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * File with the secret that a cluster generated when it formed. Only the user of the node can read
- * it, and it is never sent to other machines.
+ * The file with the secret that a cluster generated when it formed. Only the operating system user
+ * of the node can read it, and it is never sent to other machines.
  */
 public final class ClusterSecretFile {
     private static final String NAME = "cluster-secret";
@@ -21,7 +21,6 @@ public final class ClusterSecretFile {
     private final Path folder;
     private final Path file;
 
-    /** File in the data folder of a node. */
     public ClusterSecretFile(Path folder) {
         this.folder = folder;
         this.file = folder.resolve(NAME);
@@ -35,9 +34,9 @@ public final class ClusterSecretFile {
     }
 
     /**
-     * Returns the stored secret; absent when none was generated on this node.
+     * Returns the stored secret, or empty if this node has not generated a secret.
      *
-     * @throws IOException when the file is damaged
+     * @throws IOException if the file is damaged
      */
     public Optional<String> read() throws IOException {
         if (!Files.exists(file)) {
@@ -47,13 +46,16 @@ public final class ClusterSecretFile {
         if (secret.isEmpty()) {
             throw new IOException(
                     file
-                            + " is empty (expected: the secret of the cluster; remedy: set the key"
-                            + " pharos.cluster.secret to the secret of another node)");
+                            + " is empty, but should contain the secret of the cluster; set"
+                            + " pharos.cluster.secret to the secret of another node");
         }
         return Optional.of(secret);
     }
 
-    /** Returns the stored secret, or generates one that is durable on return. Blocks. */
+    /**
+     * Returns the stored secret. If there is none, generates a secret and writes it durably. Blocks
+     * the caller.
+     */
     public String make() throws IOException {
         Optional<String> before = read();
         if (before.isPresent()) {

@@ -32,18 +32,21 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Data folder of a node, locked against other nodes while it is open. */
+/** The data folder of a node. While it is open, a lock keeps other nodes from using it. */
 public final class DataFolder implements AutoCloseable {
-    /** Name of a subfolder that exists while a restore is incomplete. */
+    /** The name of the subfolder that exists while a restore is incomplete. */
     public static final String RESTORING = "restoring";
 
-    /** Name of the file with the persistent cluster state. */
+    /** The name of the file with the persistent cluster state. */
     public static final String CLUSTER_STATE = "cluster";
 
-    /** Name of the file that says which store a node uses when its settings leave that open. */
+    /**
+     * The name of the file that records which store the node uses. It decides if the settings do
+     * not choose a store.
+     */
     public static final String STORE = "store";
 
-    /** Content of the file {@link #STORE} for a node with a database. */
+    /** The content of the file {@link #STORE} for a node that uses a database. */
     public static final String STORE_DATABASE = "database";
 
     private static final String NODE_ID = "node-id";
@@ -54,8 +57,9 @@ public final class DataFolder implements AutoCloseable {
     private static final int NOTE_MAX = 1024;
 
     /**
-     * Behind the note, because Windows lets no other process read locked bytes. Earlier releases
-     * lock the whole file, and so this byte too.
+     * The position of the locked byte in the lock file. It lies after the text in that file,
+     * because Windows does not let other processes read locked bytes. Earlier releases lock the
+     * whole file, which includes this byte.
      */
     private static final long LOCKED_BYTE = NOTE_MAX;
 
@@ -72,9 +76,9 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Creates the folder if necessary and locks it.
+     * Creates the folder if necessary, and locks it.
      *
-     * @throws IOException when another node runs on it, or it cannot be written
+     * @throws IOException if another node is using the folder, or if the folder is not writable
      */
     public static DataFolder open(Path path) throws IOException {
         FileChannel lock;
@@ -101,8 +105,8 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Returns why {@link #open} would fail, for a folder whose node does not answer. Changes
-     * nothing.
+     * Returns the reason why {@link #open} would fail, without changing anything. Use this for a
+     * folder whose node does not answer.
      */
     public static Optional<Finding> check(Path path) {
         Path file = path.resolve(LOCK);
@@ -127,10 +131,10 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Returns the finding of a held lock. Its note may be missing, or that of a killed node, if
-     * another program holds it.
+     * Returns the finding for a lock that another process holds. If that process is not a node, the
+     * note in the lock file may be missing, or may come from a killed node.
      *
-     * @param ofNode the kind if the note is that of the holder
+     * @param ofNode the kind of finding to use if the note was written by the holder of the lock
      */
     private static Finding locked(Path path, String note, FindingKind ofNode) {
         Path file = path.resolve(LOCK);
@@ -143,12 +147,12 @@ public final class DataFolder implements AutoCloseable {
         }
         Phrase unknown =
                 new Phrase(
-                        "`fuser -v {file}`, run as root, names it",
+                        "run `fuser -v {file}` as root to see which process",
                         "以 root 身份执行 `fuser -v {file}` 可查看");
         return FindingKind.NODE_SILENT.at(path, other.orElse(unknown.with(file)));
     }
 
-    /** Returns the path if it exists, or else the nearest one above it that does. */
+    /** Returns the path if it exists, and otherwise its nearest existing ancestor. */
     public static Path nearestExisting(Path path) {
         Path absolute = path.toAbsolutePath();
         Path parent = absolute.getParent();
@@ -176,7 +180,7 @@ public final class DataFolder implements AutoCloseable {
         return log(path);
     }
 
-    /** Like {@link #log()}, for a folder that is not open. */
+    /** Works like {@link #log()}, but for a folder that is not open. */
     public static Path log(Path path) {
         return path.resolve("raft");
     }
@@ -186,17 +190,17 @@ public final class DataFolder implements AutoCloseable {
         return path.resolve(CLUSTER_STATE);
     }
 
-    /** Returns the file with a copy of the configurations that a database has. */
+    /** Returns the file with this node's local copy of the configurations in the database. */
     public Path configCopy() {
         return configCopy(path);
     }
 
-    /** Like {@link #configCopy()}, for a folder that is not open. */
+    /** Works like {@link #configCopy()}, but for a folder that is not open. */
     public static Path configCopy(Path path) {
         return path.resolve("configurations");
     }
 
-    /** Returns the file with the accounts that a database has too. */
+    /** Returns the file that records which accounts were last in sync with the database. */
     public Path commonAccounts() {
         return path.resolve("accounts");
     }
@@ -207,10 +211,10 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Returns the id of this node, which stays the same while the folder exists, whatever the
-     * address. The first start generates it.
+     * Returns the id of this node, and generates it at the first start. The id stays the same for
+     * as long as the folder exists, even if the node's address changes.
      *
-     * @throws IOException when the id or the log that belongs to it is missing
+     * @throws IOException if the folder has an id but no log, or a log but no id
      */
     public String nodeId(RandomGenerator random) throws IOException {
         Optional<String> stored = storedNodeId(path);
@@ -219,16 +223,19 @@ public final class DataFolder implements AutoCloseable {
         }
         String id = newId(random);
         Files.createDirectories(
-                log()); // durable before the id, so that an id without log always means loss
+                // Syncs the log folder before writing the id. So an id without a log always means
+                // that data was lost.
+                log());
         FileUtils.sync(path);
         setNodeId(id);
         return id;
     }
 
     /**
-     * Returns the id in a folder; empty before its first start. Changes nothing.
+     * Returns the node id that is stored in a folder, or empty if no node has started there yet.
+     * Changes nothing.
      *
-     * @throws IOException as {@link #nodeId} does
+     * @throws IOException in the same cases as {@link #nodeId}
      */
     public static Optional<String> storedNodeId(Path path) throws IOException {
         if (Files.exists(path.resolve(RESTORING))) {
@@ -237,12 +244,12 @@ public final class DataFolder implements AutoCloseable {
         Path file = path.resolve(NODE_ID);
         if (!Files.exists(file)) {
             if (FileUtils.hasFiles(log(path))) {
-                throw damaged(path, file + " is missing beside " + log(path));
+                throw damaged(path, file + " is missing, but there is " + log(path));
             }
             return Optional.empty();
         }
         if (!Files.isDirectory(log(path))) {
-            throw damaged(path, log(path) + " is missing beside " + file);
+            throw damaged(path, log(path) + " is missing, but there is " + file);
         }
         String id = new String(Files.readAllBytes(file), UTF_8).strip();
         if (!ID.matcher(id).matches()) {
@@ -256,8 +263,8 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Generates the token with which the command line may do everything on this node, because its
-     * user can read the file. It is valid until the next start.
+     * Generates the operator token, which gives the command line full access to this node. Anyone
+     * who can read the token file is trusted. The token is valid until the next start.
      */
     public String makeOperatorToken() throws IOException {
         String token = ClusterSecretFile.random();
@@ -265,7 +272,10 @@ public final class DataFolder implements AutoCloseable {
         return token;
     }
 
-    /** Returns that token; empty if there is none, or this user cannot read it. */
+    /**
+     * Returns the operator token of a data folder, or empty if it does not exist or this user
+     * cannot read it.
+     */
     public static Optional<String> operatorToken(Path path) {
         try {
             return Optional.of(Files.readString(path.resolve(OPERATOR_TOKEN), UTF_8).strip());
@@ -279,7 +289,10 @@ public final class DataFolder implements AutoCloseable {
         AtomicFile.writeSecret(path, OPERATOR_CERTIFICATE, pem);
     }
 
-    /** Returns the file with that certificate; empty if the node has not needed it. */
+    /**
+     * Returns the file with the command line's certificate, or empty if the node has not written it
+     * or this user cannot read it.
+     */
     public static Optional<Path> operatorCertificate(Path path) {
         return Optional.of(path.resolve(OPERATOR_CERTIFICATE)).filter(Files::isReadable);
     }
@@ -293,16 +306,16 @@ public final class DataFolder implements AutoCloseable {
         return Files.exists(log()) || Files.exists(path.resolve(NODE_ID));
     }
 
-    /** Sets the id of the node of this folder. Durable on return. */
+    /** Sets the node id of this folder. The id is safely on disk when this method returns. */
     public void setNodeId(String id) throws IOException {
         AtomicFile.write(path, NODE_ID, id);
     }
 
     /**
-     * Writes the node's addresses into the lock file, for scripts and for the error of a second
-     * start.
+     * Writes the node's addresses into the lock file. Scripts read them there, and a second node
+     * that starts on this folder shows them in its error.
      *
-     * @param localUrl URL for the command line on this machine
+     * @param localUrl the URL at which the command line on this machine reaches the node
      */
     public void writeAddresses(String addresses, String localUrl) throws IOException {
         write(
@@ -316,11 +329,11 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Returns the URL of the node that runs on a folder.
+     * Returns the URL of the node that runs on a folder. The lock decides whether a node is
+     * running, because a killed node leaves its note in the lock file.
      *
-     * @return empty when no node runs there; the lock decides, because a killed node leaves its
-     *     note
-     * @throws IOException when the node is not ready yet or the file cannot be read
+     * @return the URL, or empty if no node is running
+     * @throws IOException if the node is not ready yet or the file cannot be read
      */
     public static Optional<String> runningNodeUrl(Path path) throws IOException {
         Optional<String> note = runningNodeNote(path);
@@ -336,8 +349,8 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Returns what the node that runs on a folder has noted, beginning with its pid; empty if none
-     * runs.
+     * Returns the note that the running node has written into the lock file, or empty if no node is
+     * running. The note starts with the node's pid.
      */
     public static Optional<String> runningNodeNote(Path path) throws IOException {
         Path file = path.resolve(LOCK);
@@ -351,8 +364,8 @@ public final class DataFolder implements AutoCloseable {
                     file
                             + " cannot be read"
                             + reason(e)
-                            + " (expected: a node of this user; --server HOST:PORT reaches any"
-                            + " other)",
+                            + " (run the command as the user of the node, or use --server"
+                            + " HOST:PORT)",
                     e);
         }
     }
@@ -365,8 +378,8 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Locks the folder. Retries for a moment, because the command line locks it briefly to see
-     * whether a node runs.
+     * Locks the folder. Retries for a moment, because the command line locks the folder briefly to
+     * check whether a node is running.
      */
     private boolean acquireLock() throws IOException {
         for (int i = 0; i < ATTEMPTS_MAX; i++) {
@@ -382,7 +395,7 @@ public final class DataFolder implements AutoCloseable {
         try {
             return lock.tryLock(LOCKED_BYTE, 1, false);
         } catch (OverlappingFileLockException _) {
-            return null; // locked by another node in this process
+            return null; // Another node in this process holds the lock.
         }
     }
 
@@ -391,7 +404,7 @@ public final class DataFolder implements AutoCloseable {
         try (FileLock mine = channel.tryLock(LOCKED_BYTE, 1, true)) {
             return mine != null;
         } catch (OverlappingFileLockException _) {
-            return false; // locked by a node in this process
+            return false; // A node in this process holds the lock.
         }
     }
 
@@ -399,10 +412,14 @@ public final class DataFolder implements AutoCloseable {
         ByteBuffer bytes = UTF_8.encode(line + "\n");
         int length = bytes.remaining();
         lock.write(bytes, 0);
-        lock.truncate(length); // after the write, so that readers never find an empty file
+        // Truncates after the write, so that readers never see an empty file.
+        lock.truncate(length);
     }
 
-    /** Returns the system's reason for a failure, if the exception has one. */
+    /**
+     * Returns ": " and the operating system's reason for a failure, or an empty string if there is
+     * none.
+     */
     private static String reason(IOException e) {
         boolean hasReason = e instanceof FileSystemException refusal && refusal.getReason() != null;
         return hasReason ? ": " + ((FileSystemException) e).getReason() : "";
@@ -418,12 +435,13 @@ public final class DataFolder implements AutoCloseable {
         try {
             return text(lock).lines().findFirst().orElse("");
         } catch (IOException _) {
-            return ""; // on Windows, another program may have locked these bytes
+            return ""; // On Windows, another program may have locked these bytes.
         }
     }
 
     /**
-     * Returns whether the folder has data of a node that kept its configurations in this folder.
+     * Returns whether the folder was last used by a node that stored its configurations without a
+     * database.
      */
     public boolean hasRunWithoutDatabase() throws IOException {
         Path mark = path().resolve(STORE);

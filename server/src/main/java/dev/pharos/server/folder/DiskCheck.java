@@ -17,14 +17,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Finds trouble with the disk of the data folder, and other reasons why writes are refused. */
+/** Detects problems with the disk of the data folder, and other reasons why writes are refused. */
 public final class DiskCheck {
     private static final int MEGA = 20;
 
-    /** A disk is nearly full if less than a tenth of it is left, and less than this. */
+    /**
+     * A disk is nearly full if its free space is below both a tenth of its size and this number of
+     * bytes.
+     */
     private static final long PLENTY_BYTES = 1L << 30;
 
-    /** Checks for which a hiccup of a disk may last without a finding. */
+    /**
+     * A problem becomes a finding only after this many checks, so that brief disk hiccups are not
+     * reported.
+     */
     private static final int LASTING_CHECKS = 2;
 
     private final Path folder;
@@ -44,7 +50,7 @@ public final class DiskCheck {
         this.health = health;
     }
 
-    /** Starts to report the findings of a running node, alone or in a cluster. */
+    /** Starts the periodic checks for a running node, which may be standalone or in a cluster. */
     public static FindingWatch watch(
             NodeRuntime runtime,
             Path folder,
@@ -59,10 +65,12 @@ public final class DiskCheck {
                 new DiskCheck(folder, writes, refusal, health)::run);
     }
 
-    /** Returns the finding of a disk that is full or nearly so. The folder need not exist yet. */
+    /**
+     * Returns a finding if the disk is full or nearly full. The folder does not have to exist yet.
+     */
     public static Optional<Finding> space(Path folder) {
         File disk = DataFolder.nearestExisting(folder).toFile();
-        long total = disk.getTotalSpace(); // 0 if the system does not tell
+        long total = disk.getTotalSpace(); // This is 0 if the size is unknown.
         long free = disk.getUsableSpace();
         long low = Math.min(PLENTY_BYTES, total / 10);
         if (total > 0 && free < DiskSpaceGuard.SPARE_BYTES) {
@@ -94,7 +102,10 @@ public final class DiskCheck {
         return all;
     }
 
-    /** A catch-up is part of each start, and ends by itself. */
+    /**
+     * Returns whether writes are refused only because the node is catching up. That is no finding,
+     * because it happens at every start and ends by itself.
+     */
     private boolean isOnlyCatchingUp() {
         return health.filter(member -> member.lag().isPresent() && member.diskTrouble().isEmpty())
                 .isPresent();

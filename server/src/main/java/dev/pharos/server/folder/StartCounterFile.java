@@ -11,8 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counter of the starts of a node in its data folder. It tells runs of a node apart. A lost file
- * does no harm: peers remember earlier runs, and each run also has a random number.
+ * A file in the data folder that counts the starts of a node, so that its runs can be
+ * distinguished.
+ *
+ * <p>Losing the file does no harm, because peers remember earlier runs and each run also has a
+ * random number.
  */
 public final class StartCounterFile {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
@@ -28,15 +31,15 @@ public final class StartCounterFile {
     }
 
     /**
-     * Returns the number of this start, from 1; durable on return unless the disk refuses it.
-     * Blocks.
+     * Increments the counter and returns the number of this start, beginning with 1. If the file
+     * cannot be written, only a warning is logged. Blocks the caller.
      */
     public long next() {
         long number = last() + 1;
         try {
             AtomicFile.write(folder, NAME, Long.toString(number));
         } catch (IOException e) {
-            LOG.warn("cannot count this start in {}: {}", file, e.toString());
+            LOG.warn("cannot write the start counter to {}: {}", file, e.toString());
         }
         return number;
     }
@@ -50,9 +53,7 @@ public final class StartCounterFile {
             if (NUMBER.matcher(line).matches()) {
                 return Long.parseLong(line);
             }
-            LOG.warn(
-                    "{} contains no number of starts (expected: digits); counting from 1 again",
-                    file);
+            LOG.warn("{} does not contain a valid number; counting starts from 1 again", file);
         } catch (IOException e) {
             LOG.warn("{} cannot be read, counting starts from 1 again: {}", file, e.toString());
         }

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * File in the data folder that asks its node to stop. It stands in for SIGTERM, which Windows
- * lacks.
+ * A file in the data folder that asks the node to stop. It replaces SIGTERM, which Windows does not
+ * have.
  */
 public record StopFile(Path folder) {
-    /** How often a node looks for the file. */
+    /** The interval at which a node checks for the file. */
     public static final Duration INTERVAL = Duration.ofMillis(200);
 
     public void create() throws IOException {

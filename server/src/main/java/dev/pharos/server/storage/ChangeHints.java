@@ -8,11 +8,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Messages without content by which a node tells the others that the database has new changes, so
- * that they do not wait for their next poll. A hint may get lost. Nodes that do not know this topic
- * drop it, as all one-way messages of unknown topics.
+ * Notifies the other nodes that the database has new changes, so that they need not wait for their
+ * next poll.
  *
- * @param others ids of the other nodes
+ * <p>A hint is an empty message, and it may get lost. Nodes that do not know this topic ignore it,
+ * like any one-way message with an unknown topic.
+ *
+ * @param others supplies the ids of the other nodes
  */
 public record ChangeHints(PeerLink link, Supplier<List<NodeId>> others) {
     private static final byte[] NOTHING = {};

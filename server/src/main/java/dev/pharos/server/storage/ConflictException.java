@@ -4,17 +4,19 @@ import dev.pharos.core.model.ConfigKey;
 import java.io.IOException;
 import java.util.List;
 
-/** A data folder and its new database have different configurations. */
+/** Thrown when a data folder and its newly configured database contain different configurations. */
 public final class ConflictException extends IOException {
     private static final long serialVersionUID = 1;
 
     private final transient List<Conflict> conflicts;
 
     /**
-     * Configuration that differs.
+     * A configuration that differs between the two sides.
      *
-     * @param folder md5 in the data folder; empty if it is absent there
-     * @param database md5 in the database; empty if it is absent there
+     * @param folder the md5 in the data folder, or empty if the folder does not have the
+     *     configuration
+     * @param database the md5 in the database, or empty if the database does not have the
+     *     configuration
      */
     public record Conflict(ConfigKey key, String folder, String database) {}
 

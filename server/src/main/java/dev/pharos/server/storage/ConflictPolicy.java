@@ -1,11 +1,20 @@
 package dev.pharos.server.storage;
 
-/** Treatment of configurations that differ between a data folder and its new database. */
+/**
+ * Decides what happens to configurations that differ between a data folder and its newly configured
+ * database.
+ */
 public enum ConflictPolicy {
     /** Fails with {@link ConflictException}, and changes nothing. */
     STOP,
-    /** Keeps those of the database, and adds what it lacks. */
+    /**
+     * Keeps the versions in the database, and adds the configurations that exist only in the
+     * folder.
+     */
     DATABASE,
-    /** Replaces those of the database, and keeps what only it has. */
+    /**
+     * Overwrites the versions in the database, and keeps the configurations that exist only in the
+     * database.
+     */
     FOLDER
 }

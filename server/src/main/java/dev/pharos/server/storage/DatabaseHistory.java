@@ -4,17 +4,17 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.server.spi.store.ConfigHistoryStore;
 import java.util.function.BiConsumer;
 
-/** The contents of former versions, which are read from the database when they are needed. */
+/** Reads the contents of former versions from the database on demand. */
 public interface DatabaseHistory extends ConfigHistoryStore {
     /**
-     * Passes the bodies of all rows from the number {@code first} on to the consumer, in order.
-     * Blocks.
+     * Passes the body of each history row to the consumer in order, starting with the row number
+     * {@code first}. Blocks the caller.
      */
     void forEach(long first, BiConsumer<Long, HistoryRow.Body> consumer);
 
     /**
-     * Closes the old connections, which may lead to a former master, and uses the address with this
-     * index.
+     * Switches to the database address with this index. Closes the existing connections, because
+     * they may lead to a former master.
      */
     void reconnect(int address);
 }

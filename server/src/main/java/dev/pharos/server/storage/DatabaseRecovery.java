@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * Brings configurations back into a database, from the memory of this node or from a backup.
- * Thread: any; blocks.
+ * Writes configurations back into a database, from this node's memory or from a backup.
+ * Thread-safe. The methods block the caller.
  */
 public interface DatabaseRecovery extends DatabaseControl {
     /**

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Findings about a database that a node would use.
+ * The result of inspecting a database before a node uses it.
  *
- * @param place address of the database
- * @param server name and version of the database server
- * @param schema versions of Nacos that have such tables
- * @param counts rows by table
- * @param oddRows rows that Nacos does not write in this way, by kind; without kinds that have none
- * @param start the steps that the start of a node will take on the tables
+ * @param place the address of the database
+ * @param server the name and version of the database server
+ * @param schema the Nacos versions whose tables match the tables of this database
+ * @param counts the number of rows in each table
+ * @param oddRows the kinds of unusual rows that were found, which Nacos itself would not write
+ * @param start the actions that a node will perform on the tables when it starts
  */
 public record DatabaseReport(
         String place,
@@ -21,10 +21,10 @@ public record DatabaseReport(
         List<OddRows> oddRows,
         List<String> start) {
     /**
-     * Odd rows of one kind.
+     * The unusual rows of one kind.
      *
-     * @param example the first of them
-     * @param effect how a node treats them
+     * @param example a description of the first such row
+     * @param effect an explanation of how a node treats these rows
      */
     public record OddRows(String kind, long count, String example, String effect) {}
 }

@@ -22,19 +22,20 @@ import java.util.function.LongFunction;
  * The database that stores configurations and namespaces, and decides the order of their changes.
  * Code outside of the storage packages sees the database only through this interface.
  *
- * <p>Fails: as {@link dev.pharos.server.spi.log.CommandLog}. While the database is unavailable,
- * writes are refused with the reason that the database gives.
+ * <p>The methods fail in the same way as {@link dev.pharos.server.spi.log.CommandLog}. While the
+ * database is unavailable, writes are refused with the reason that the database gives.
  */
 public interface DatabaseStore extends CatchUpStatus, AutoCloseable {
     /**
-     * Parts of the node that the log works with.
+     * The parts of the node that the store needs.
      *
      * @param handler applies the commands
-     * @param replica state that {@code handler} changes, replaced when the tables are read
-     * @param copy copy on the disk; absent: the node has no configurations while the database is
-     *     away at its start
-     * @param findings receives trouble with the database, and changes that it has lost
-     * @param cluster decides whether the database is the cluster's store
+     * @param replica the state that {@code handler} changes, which is replaced whenever all tables
+     *     are reloaded
+     * @param copy the copy on this node's disk; without it, a node that starts while the database
+     *     is unreachable has no configurations
+     * @param findings receives reports about database problems and lost changes
+     * @param cluster decides whether the other members use the same database
      */
     record Dependencies(
             CommitHandler handler,
@@ -45,23 +46,23 @@ public interface DatabaseStore extends CatchUpStatus, AutoCloseable {
             ClusterStore cluster) {}
 
     /**
-     * Waits until the configurations are read. If the database is unavailable, the node serves its
-     * copy on the disk. Order: once, before other calls.
+     * Waits until the configurations are loaded. If the database is unavailable, the node serves
+     * the copy on its disk. Call this once, before any other method.
      *
-     * @throws IOException with one line that says what an operator must change
+     * @throws IOException with a one-line message that says what an operator must change
      */
     void awaitState() throws IOException;
 
-    /** Starts to tell the other nodes about changes, and to listen to their hints. */
+    /** Starts to send change hints to the other nodes, and to receive their hints. */
     void exchange(ChangeHints with);
 
     /** Makes the history reconnect whenever this store moves to another database server. */
     void reconnectOnServerChange(DatabaseHistory history);
 
-    /** Returns the accounts in the tables of Nacos. */
+    /** Returns access to the accounts in Nacos' tables. */
     NacosAccounts accounts(CommonAccounts common);
 
-    /** Returns the copy of the safeguards in the database. */
+    /** Returns access to the copy of the safeguards that is kept in the database. */
     SafeguardStore safeguards();
 
     /** Returns the stored contents, so that they can be encrypted or decrypted. */
@@ -81,11 +82,13 @@ public interface DatabaseStore extends CatchUpStatus, AutoCloseable {
 
     /**
      * Copies the configurations of a data folder into the database, and then calls {@link
-     * #keepCopy}. A node that already has a copy has done this before, and skips it. Blocks. Order:
-     * once, after {@link #awaitState}.
+     * #keepCopy}. If the node already has a local copy, it has done the transfer before, so the
+     * transfer is skipped.
+     *
+     * <p>Call this once, after {@link #awaitState}. Blocks the caller.
      *
      * @param bodies returns the body of a history row in the folder
-     * @throws IOException with one line that says what an operator must do
+     * @throws IOException with a one-line message that says what an operator must do
      */
     void takeOver(
             ConfigState.Snapshot former,
@@ -94,12 +97,12 @@ public interface DatabaseStore extends CatchUpStatus, AutoCloseable {
             throws IOException;
 
     /**
-     * Starts to keep a copy of the configurations on this node's disk. Order: once, instead of
-     * {@link #takeOver}.
+     * Starts to keep a copy of the configurations on this node's disk. Call either this method or
+     * {@link #takeOver}, and only once.
      */
     void keepCopy();
 
-    /** Waits briefly for commands in progress, and refuses all others. */
+    /** Waits briefly for the commands in progress, and refuses all other commands. */
     @Override
     void close();
 }

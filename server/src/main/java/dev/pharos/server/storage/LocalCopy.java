@@ -8,14 +8,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Copy of the configurations on the disk of this node, which it serves while the database is away
- * or has lost them. Thread: one at a time; blocks.
+ * A copy of the configurations on this node's disk. The node serves it while the database is
+ * unreachable or has lost the configurations.
+ *
+ * <p>The methods block, and only one thread may call them at a time.
  */
 public interface LocalCopy {
     /**
-     * Configurations with their origin.
+     * The saved configurations, and the database that they came from.
      *
-     * @param databaseId identifies the database; 0 if it had no id
+     * @param databaseId the id of the database, or 0 if it had no id
      */
     record Saved(ConfigState.Snapshot state, long databaseId) {}
 
@@ -27,12 +29,21 @@ public interface LocalCopy {
     /** Returns the last saved copy; empty if there is none. */
     Optional<Saved> load() throws IOException;
 
-    /** Keeps versions that the database no longer has, and returns where. Durable on return. */
+    /**
+     * Saves versions that the database no longer has, and returns the path where they are stored.
+     * They are safely on disk when this method returns.
+     */
     Path setAside(List<ConfigView> views) throws IOException;
 
-    /** Forgets which accounts were equal in the database, so that none counts as removed there. */
+    /**
+     * Deletes the record of which accounts were in sync with the database. Afterwards, an account
+     * that is missing from the database is not treated as removed.
+     */
     void forgetCommonAccounts() throws IOException;
 
-    /** Returns the options that direct a {@code pharos} command to this node, after a blank. */
+    /**
+     * Returns the options that direct a {@code pharos} command to this node. Each option has a
+     * leading space.
+     */
     String commandOptions();
 }

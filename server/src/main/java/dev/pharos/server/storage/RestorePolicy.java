@@ -1,14 +1,14 @@
 package dev.pharos.server.storage;
 
 /**
- * Action of the first start after a restore on a database that has other configurations than the
- * backup.
+ * Decides what the first start after a restore does if the configurations in the database differ
+ * from the backup.
  */
 public enum RestorePolicy {
-    /** The start is refused. */
+    /** The node refuses to start. */
     STOP,
-    /** The database gets the state of the backup. */
+    /** The node overwrites the database with the backup. */
     REPLACE,
-    /** The database stays as it is. */
+    /** The node leaves the database unchanged. */
     KEEP
 }

@@ -8,10 +8,11 @@ import dev.pharos.server.spi.log.CommitHandler;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Log that hands configurations and namespaces to the database, and everything else to another log.
+ * Sends the commands for configurations and namespaces to the database, and all other commands to
+ * another log.
  *
- * @param services log of all other subjects
- * @param waitsForServices whether a barrier waits for both logs
+ * @param services the log for all other subjects
+ * @param waitsForServices whether a barrier waits for both logs, instead of only for the database
  */
 public record RoutingCommandLog(
         CommandLog services, DatabaseStore configs, boolean waitsForServices)
@@ -40,7 +41,7 @@ public record RoutingCommandLog(
         services.close();
     }
 
-    /** Returns the same log with a barrier that waits for configurations alone. */
+    /** Returns a variant of this log whose barrier waits only for configurations. */
     public RoutingCommandLog ofConfigs() {
         return new RoutingCommandLog(services, configs, false);
     }

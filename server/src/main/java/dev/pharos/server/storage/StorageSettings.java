@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Settings of the MySQL storage.
+ * The settings of the database storage.
  *
- * @param databases addresses of the database, of which one is used at a time
- * @param pool properties of the connection pool, with the names of HikariCP
- * @param writeTimeout maximum time that a request waits for a change
- * @param waitingMax maximum number of commands that wait
- * @param waitingBytesMax maximum size of these commands
- * @param poll interval at which changes of other nodes are looked for, if there is no hint
+ * @param databases the addresses of the database; the node uses one address at a time
+ * @param pool the properties of the connection pool, under their HikariCP names
+ * @param writeTimeout the maximum time that a request waits for its change to be committed
+ * @param waitingMax the maximum number of queued commands
+ * @param waitingBytesMax the maximum total size of the queued commands
+ * @param poll the interval at which the node checks for changes by other nodes if it gets no hint
  */
 public record StorageSettings(
         List<Database> databases,
@@ -28,11 +28,11 @@ public record StorageSettings(
         return url.strip().replaceFirst("(?s)[?;].*", "").replaceFirst("(?s)^.*(//|@)", "");
     }
 
-    /** URL and account. */
+    /** The JDBC URL of a database and the account for it. */
     public record Database(String url, String user, String password) {
         @Override
         public String toString() {
-            return url; // messages must not have the password
+            return url; // The password must not appear in messages.
         }
     }
 

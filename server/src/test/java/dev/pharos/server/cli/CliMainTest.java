@@ -160,8 +160,8 @@ final class CliMainTest {
         assertThat(put.err())
                 .startsWith(
                         "pharos: not published: the md5 of public/DEFAULT_GROUP/cas is"
-                                + " c4ca4238a0b923820dcc509a6f75849b (expected: abc); it has"
-                                + " changed meanwhile")
+                                + " c4ca4238a0b923820dcc509a6f75849b (expected: abc); the"
+                                + " configuration has changed")
                 .hasLineCount(1);
         assertThat(runAtServer("config", "get", "cas").out()).isEqualTo("1");
 
@@ -169,8 +169,7 @@ final class CliMainTest {
                 .isEqualTo(
                         "pharos: not published: there is no configuration"
                                 + " public/DEFAULT_GROUP/cas2, so no content has the md5 abc"
-                                + " (without"
-                                + " --expect-md5 it is created)\n");
+                                + " (leave out --expect-md5 to create the configuration)\n");
         assertThat(runAtServer("config", "get", "cas2").status())
                 .as("nothing was created")
                 .isNotZero();
@@ -182,13 +181,13 @@ final class CliMainTest {
 
         assertThat(runAtServer("config", "put", "new", file("2"), "--new").err())
                 .isEqualTo(
-                        "pharos: not published: public/DEFAULT_GROUP/new exists already (without"
-                                + " --new it is replaced)\n");
+                        "pharos: not published: public/DEFAULT_GROUP/new exists already (leave out"
+                                + " --new to replace it)\n");
         assertThat(runAtServer("config", "get", "new").out()).isEqualTo("1");
         assertThat(
                         runAtServer("config", "put", "new", file("2"), "--new", "--expect-md5", "x")
                                 .err())
-                .contains("--new and --expect-md5 exclude each other");
+                .contains("--new and --expect-md5 cannot be used together");
     }
 
     @Test
@@ -270,7 +269,7 @@ final class CliMainTest {
             byte[] bytes = text.getBytes(Charset.forName(encoding));
             String file = Files.write(folder.resolve(encoding), bytes).toString();
             assertThat(runAtServer("config", "put", "foreign", file).err())
-                    .endsWith(" (--encoding NAME converts it from another)\n");
+                    .endsWith(" (give its encoding with --encoding NAME)\n");
             assertThat(
                             runAtServer("config", "put", "foreign", file, "--encoding", encoding)
                                     .status())
@@ -452,10 +451,7 @@ final class CliMainTest {
         assertThat(runAtServer("status", "--data", data.toString()))
                 .isEqualTo(
                         new ProcessResult(
-                                2,
-                                "",
-                                "pharos: --server and --data exclude each other (expected: one of"
-                                        + " them)\n"));
+                                2, "", "pharos: --server and --data cannot be used together\n"));
     }
 
     @Test
@@ -542,8 +538,8 @@ final class CliMainTest {
         Files.writeString(settings, "pharos.cluster.secret=generate");
         assertThat(run("cluster", "token", "--data", data.toString()).err())
                 .contains(
-                        "cluster-secret does not exist: the node that forms the cluster creates"
-                                + " it");
+                        "cluster-secret does not exist. The node that forms the cluster creates"
+                                + " this file");
         Files.createDirectories(data);
         Files.writeString(data.resolve("cluster-secret"), "abc");
         assertThat(run("cluster", "token", "--data", data.toString()))

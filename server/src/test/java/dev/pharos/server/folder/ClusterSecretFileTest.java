@@ -37,6 +37,6 @@ final class ClusterSecretFileTest {
         Files.createFile(folder.resolve("cluster-secret"));
 
         assertThatThrownBy(() -> new ClusterSecretFile(folder).read())
-                .hasMessageContaining("cluster-secret is empty (expected: the secret");
+                .hasMessageContaining("cluster-secret is empty, but should contain the secret");
     }
 }

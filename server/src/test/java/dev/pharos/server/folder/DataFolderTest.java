@@ -131,13 +131,13 @@ final class DataFolderTest {
             Path file = folder.path().resolve("node-id");
             Files.delete(folder.log());
             assertThatThrownBy(() -> folder.nodeId(new Random(2)))
-                    .hasMessageContaining(folder.log() + " is missing beside " + file);
+                    .hasMessageContaining(folder.log() + " is missing, but there is " + file);
             Files.createDirectory(folder.log());
             assertThat(folder.nodeId(new Random(2))).isEqualTo(id);
             Files.delete(file);
             Files.createFile(folder.log().resolve("votes"));
             assertThatThrownBy(() -> folder.nodeId(new Random(2)))
-                    .hasMessageContaining(file + " is missing beside " + folder.log());
+                    .hasMessageContaining(file + " is missing, but there is " + folder.log());
         }
     }
 }

@@ -26,7 +26,7 @@ public final class AuditCli implements Callable<Integer> {
             names = "--last",
             defaultValue = "50",
             paramLabel = "N",
-            description = "Number of changes; 50 by default.")
+            description = "The number of changes to show (default: 50).")
     private int last;
 
     @Override

@@ -9,14 +9,18 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Command {@code database}: decides about a database that has lost configurations. */
+/**
+ * The command {@code database}, with which an operator decides what happens after the database has
+ * lost configurations.
+ */
 @Command(
         name = "database",
         description = {
-            "Decide about a database that has lost configurations which the nodes still serve.",
+            "Recover after the database has lost configurations that the nodes still serve.",
             "",
-            "pharos status shows the finding database-replaced or removals-held then. Run one of"
-                    + " the commands once, on the machine of a node; it counts for all nodes."
+            "In that case, pharos status shows the finding database-replaced or removals-held. Run"
+                    + " one of the commands below once, on the machine of any node. The decision"
+                    + " applies to all nodes."
         },
         synopsisSubcommandLabel = "COMMAND",
         footer = {"", "Examples:", "  pharos database write-back", "  pharos database accept-loss"})
@@ -26,8 +30,9 @@ public final class DatabaseCli {
     @Command(
             name = "write-back",
             description =
-                    "Write this node's copy into the database. What only the database has, or"
-                            + " has in a newer version, stays.")
+                    "Write this node's configurations back to the database. A configuration is kept"
+                            + " if it exists only in the database, or if the database has a newer"
+                            + " version.")
     int writeBack(@Mixin NodeCommand command) throws IOException {
         long changes =
                 decide(command.target(), "write-back")
@@ -39,7 +44,8 @@ public final class DatabaseCli {
         } else {
             command.out()
                     .println(
-                            "the database has this node's configurations again; changes written: "
+                            "wrote this node's configurations back to the database; changes"
+                                    + " written: "
                                     + changes);
         }
         return 0;
@@ -48,7 +54,8 @@ public final class DatabaseCli {
     @Command(
             name = "accept-loss",
             description =
-                    "Serve what the database has. Each node sets aside the versions that it drops.")
+                    "Serve only the configurations that are in the database. Each node saves the"
+                            + " versions that it drops in its set-aside folder.")
     int acceptLoss(@Mixin NodeCommand command) throws IOException {
         decide(command.target(), "accept-loss");
         if (command.json()) {
@@ -56,8 +63,9 @@ public final class DatabaseCli {
         } else {
             command.out()
                     .println(
-                            "the nodes serve what the database has; what they dropped is in the"
-                                    + " folder set-aside of their data folders");
+                            "the nodes now serve the configurations in the database; each node has"
+                                    + " saved the dropped versions in the folder set-aside in its"
+                                    + " data folder");
         }
         return 0;
     }

@@ -23,10 +23,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Command {@code encryption}: makes keys, and encrypts or decrypts what is stored. */
+/**
+ * The command {@code encryption}, which creates keys and encrypts or decrypts the stored
+ * configurations.
+ */
 @Command(
         name = "encryption",
-        description = "Encrypt the configurations named cipher-* where they are stored.",
+        description =
+                "Manage the encryption of stored configurations whose names start with cipher-.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
@@ -43,18 +47,23 @@ public final class EncryptionCli {
 
     private static final Duration ELECTION_MAX = Duration.ofSeconds(10);
 
-    /** Time for which to wait for a conversion. */
+    /**
+     * The option that limits how long a command waits for the stored configurations to be
+     * converted.
+     */
     static final class Timeout {
         @Option(
                 names = "--timeout",
                 paramLabel = "SECONDS",
-                description = "Wait at most so long (600); the nodes go on in any case.")
+                description =
+                        "The maximum time to wait (default: 600). After a timeout, the nodes"
+                                + " continue the conversion.")
         private int seconds = 600;
     }
 
     @Command(
             name = "new-key",
-            description = "Add a new key to a file, which is created if necessary.",
+            description = "Add a new key to a key file. The file is created if it does not exist.",
             footer = {"", "Examples:", "  pharos encryption new-key conf/keys"})
     int newKey(
             @Mixin OutputFormat format,
@@ -69,16 +78,19 @@ public final class EncryptionCli {
         String id = requireKeys(file).getLast();
         format.line("added the key " + id + " to " + file);
         format.line(
-                "- Keep a copy apart from the backups: without the key, what it has"
-                        + " encrypted is lost.");
+                "- Keep a copy of this file, separate from your backups. If you lose the key, you"
+                        + " cannot read the encrypted configurations.");
         format.line(
-                "- Give all nodes this file as pharos.encryption.key-file, then run pharos"
-                        + " encryption start.");
+                "- Copy this file to every node and set pharos.encryption.key-file to its path."
+                        + " Then run pharos encryption start.");
         format.result(json -> json.text("key", id));
         return 0;
     }
 
-    /** Adds to the file, so that its keys, its owner and its rights stay as they are. */
+    /**
+     * Appends the text to the file, or creates the file. Appending keeps the existing keys, the
+     * owner and the permissions of the file.
+     */
     private static void append(Path file, String text) throws IOException {
         if (Files.exists(file)) {
             Files.writeString(file, text, StandardOpenOption.APPEND, StandardOpenOption.SYNC);
@@ -102,7 +114,9 @@ public final class EncryptionCli {
     }
 
     @Command(
-            description = "Show whether they are encrypted, and how far a conversion is.",
+            description =
+                    "Show whether cipher- configurations are encrypted, and the progress of a"
+                            + " running conversion.",
             footer = {"", "Examples:", "  pharos encryption status --json"})
     int status(@Mixin NodeCommand command) throws IOException {
         return report(command.ops().read(PATH, Map.of()), command);
@@ -111,22 +125,23 @@ public final class EncryptionCli {
     @Command(
             aliases = "rotate",
             description =
-                    "Encrypt them with the last key of the file, with their history; again"
-                            + " for each new key.",
+                    "Encrypt the cipher- configurations and their history with the last key in the"
+                            + " key file. Run this again after you add a key.",
             footer = {"", "Examples:", "  pharos encryption start"})
     int start(@Mixin NodeCommand command, @Mixin Timeout timeout) throws IOException {
         OpsClient ops = command.ops();
         JsonObject begun = ops.change("PUT", PATH, Map.of(), STATUS).object("data").orElseThrow();
         if (begun.flag("database", false)) {
             command.note(
-                    "pharos: warning: a Nacos on the same tables cannot read these"
-                            + " configurations, and gives its clients cipher text; "
+                    "pharos: warning: a Nacos server that uses the same tables cannot decrypt these"
+                            + " configurations, so its clients get cipher text; "
                             + ops.command("encryption stop")
                             + " decrypts them");
         }
         int status = report(awaitEnd(ops, begun, timeout, command), command);
         command.line(
-                "Not converted: earlier backups and exports, files that a node has set aside"
+                "These were not converted: earlier backups and exports, files in the set-aside"
+                        + " folders of the nodes"
                         + (begun.flag("database", false)
                                 ? ", and the database's own logs and dumps."
                                 : "."));
@@ -134,7 +149,9 @@ public final class EncryptionCli {
     }
 
     @Command(
-            description = "Store them in clear again, with their history.",
+            description =
+                    "Decrypt the cipher- configurations and their history, and store them as plain"
+                            + " text again.",
             footer = {"", "Examples:", "  pharos encryption stop"})
     int stop(@Mixin NodeCommand command, @Mixin Timeout timeout) throws IOException {
         OpsClient ops = command.ops();
@@ -165,7 +182,8 @@ public final class EncryptionCli {
             now = readThroughElection(ops);
         }
         if (!now.text("key").equals(begun.text("key"))) {
-            throw new IOException("another command has taken over; see " + ops.command(STATUS));
+            throw new IOException(
+                    "another encryption command has replaced this one; see " + ops.command(STATUS));
         }
         return now;
     }
@@ -178,7 +196,8 @@ public final class EncryptionCli {
             } catch (IOException e) {
                 if (System.nanoTime() - sinceNanos > ELECTION_MAX.toNanos()) {
                     throw new IOException(
-                            "the conversion has begun, and the nodes go on with it; see "
+                            "the node has stopped answering, but the conversion has begun and"
+                                    + " continues; see "
                                     + ops.command(STATUS)
                                     + ": "
                                     + e.getMessage(),
@@ -195,13 +214,13 @@ public final class EncryptionCli {
 
     private static String step(JsonObject status) {
         return status.text("phase", "").equals("CONVERTING")
-                ? "converting what is stored"
-                : "erasing the former form from logs and snapshots";
+                ? "converting the stored configurations"
+                : "erasing the unconverted copies from logs and snapshots";
     }
 
     private static int report(JsonObject status, OutputFormat format) {
         String key = status.text("key", "");
-        String form = key.isEmpty() ? "stored in clear" : "encrypted with the key " + key;
+        String form = key.isEmpty() ? "stored as plain text" : "encrypted with the key " + key;
         String trouble = status.text("trouble", "");
         if (isUnderWay(status)) {
             format.line(
@@ -212,7 +231,8 @@ public final class EncryptionCli {
                                     format.line(
                                             "- waiting for "
                                                     + node
-                                                    + "; its log says why, if it runs"));
+                                                    + "; if that node is running, its log shows the"
+                                                    + " reason"));
         } else {
             format.line(
                     (trouble.isEmpty() ? "" : "NOT all ") + "cipher- configurations are " + form);
@@ -225,7 +245,7 @@ public final class EncryptionCli {
             format.line(
                     "- the newer key "
                             + keys.getLast()
-                            + " is not in use; pharos encryption start changes to it");
+                            + " is not in use; run pharos encryption start to switch to it");
         }
         format.result(json -> json.members(status));
         return isUnderWay(status) || !trouble.isEmpty() ? ExitCodes.NEGATIVE : 0;

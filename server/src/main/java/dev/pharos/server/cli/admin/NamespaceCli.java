@@ -25,8 +25,7 @@ import picocli.CommandLine.Parameters;
 /** Command {@code namespace}: lists, creates and protects namespaces. */
 @Command(
         name = "namespace",
-        description =
-                "List, create and protect namespaces, and check the syntax of their contents.",
+        description = "List, create and protect namespaces, and turn their syntax check on or off.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
@@ -43,7 +42,7 @@ public final class NamespaceCli {
     private static final String ID = "The ID of the namespace.";
 
     @Command(
-            description = "List the namespaces, and which are protected.",
+            description = "List the namespaces and show which of them are protected.",
             footer = {"", "Examples:", "  pharos namespace list --json"})
     int list(@Mixin NodeCommand command) throws IOException {
         OpsClient ops = command.ops();
@@ -101,7 +100,7 @@ public final class NamespaceCli {
             @Option(
                             names = "--name",
                             paramLabel = "TEXT",
-                            description = "Its name in the console; by default its ID.")
+                            description = "The name that the console shows (default: the ID).")
                     Optional<String> name,
             @Parameters(paramLabel = "ID", description = ID) String id)
             throws IOException {
@@ -118,14 +117,14 @@ public final class NamespaceCli {
 
     @Command(
             description =
-                    "Refuse direct writes in a namespace: changes then need a request that a second"
-                            + " user approves.",
+                    "Refuse direct writes in a namespace. Each change then needs a change request"
+                            + " that a second user approves.",
             footer = {
                 "",
                 "Examples:",
                 "  pharos namespace protect prod",
                 "  pharos namespace protect prod --color orange --exempt pipeline",
-                "  pharos namespace protect prod --exempt ''       no role is exempt any more"
+                "  pharos namespace protect prod --exempt ''       remove all exemptions"
             })
     int protect(
             @Mixin NodeCommand command,
@@ -133,14 +132,16 @@ public final class NamespaceCli {
                             names = "--color",
                             paramLabel = "NAME",
                             description =
-                                    "In the console: red (default), orange, purple, blue or green.")
+                                    "The color of the namespace in the console: red (default),"
+                                            + " orange, purple, blue or green.")
                     Optional<String> color,
             @Option(
                             names = "--exempt",
                             paramLabel = "ROLE",
                             description =
-                                    "Role whose users may write directly; may be repeated. Replaces"
-                                            + " the earlier roles.")
+                                    "A role whose users may still write directly. You can repeat"
+                                            + " this option. It replaces the earlier list of exempt"
+                                            + " roles.")
                     @Nullable List<String> roles,
             @Parameters(paramLabel = "ID", description = ID) String id)
             throws IOException {
@@ -181,8 +182,8 @@ public final class NamespaceCli {
     @Command(
             name = "check-syntax",
             description =
-                    "Refuse YAML, JSON, XML and properties that do not parse, also from clients and"
-                            + " the APIs of Nacos.",
+                    "Refuse YAML, JSON, XML and properties contents that have syntax errors. This"
+                            + " also applies to writes from clients and through the Nacos APIs.",
             footer = {
                 "",
                 "Examples:",
@@ -191,7 +192,7 @@ public final class NamespaceCli {
             })
     int checkSyntax(
             @Mixin NodeCommand command,
-            @Option(names = "--off", description = "Accept any content again.") boolean isOff,
+            @Option(names = "--off", description = "Turn the syntax check off.") boolean isOff,
             @Parameters(paramLabel = "ID", description = ID) String id)
             throws IOException {
         command.ops()
@@ -204,15 +205,15 @@ public final class NamespaceCli {
                 isOff
                         ? id + " no longer checks the syntax of direct writes"
                         : id
-                                + " now refuses contents that do not parse, on every API. Stored"
-                                + " contents stay as they are");
+                                + " now refuses contents that do not parse, on every API. Contents"
+                                + " that are already stored are not checked");
         command.result(json -> json.text("namespaceId", id).flag("checksSyntax", !isOff));
         return 0;
     }
 
     /**
-     * Returns the namespaces that check the syntax. A node of release 0.3.0 has no such endpoint,
-     * and no such namespaces.
+     * Returns the namespaces that have the syntax check turned on. The result is empty for a node
+     * of release 0.3.0, which does not have this feature.
      */
     private static Set<String> syntaxChecked(OpsClient ops) throws IOException {
         return ops.listIfSupported(SYNTAX_CHECK).stream()

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "user",
         description = {
             "List, add, reset and remove users.",
-            "Whoever can read the data folder of a node needs no password for this."
+            "If you can read the data folder of a node, you need no password for these commands."
         },
         synopsisSubcommandLabel = "COMMAND",
         footer = {
@@ -41,12 +41,16 @@ public final class UserCli {
     private static final String USERS = "/v1/auth/users";
     private static final String ROLES = "/v1/auth/roles";
 
-    /** Password of a user: from standard input, or a random one that is printed. */
+    /**
+     * The option that chooses a user's password. The password is either read from standard input,
+     * or generated and printed.
+     */
     static final class Password {
         @Option(
                 names = "--password-stdin",
                 description =
-                        "Read the password from standard input; otherwise a random one is made.")
+                        "Read the password from standard input. Without this option, a random"
+                                + " password is generated.")
         private boolean isRead;
 
         String choose() throws IOException {
@@ -57,7 +61,7 @@ public final class UserCli {
                     new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
                             .readLine();
             if (line == null || line.isEmpty()) {
-                throw new IOException("--password-stdin: no password in standard input");
+                throw new IOException("--password-stdin: there is no password in standard input");
             }
             return line;
         }
@@ -120,7 +124,7 @@ public final class UserCli {
             @Option(
                             names = "--role",
                             paramLabel = "ROLE",
-                            description = "Give the user this role; can be repeated.")
+                            description = "Give the user this role. You can repeat this option.")
                     List<String> roles)
             throws IOException {
         NodeClient node = command.node();
@@ -134,7 +138,7 @@ public final class UserCli {
             NodeClient.Response response =
                     node.send(ROLES, Map.of(), Map.of("role", role, "username", name));
             if (!response.isSuccess()) {
-                // otherwise the user would remain, with a password that nobody has seen
+                // Deletes the user again, because nobody has seen the password.
                 node.delete(USERS, Map.of("username", name));
                 throw node.refused(response);
             }

@@ -25,7 +25,9 @@ import picocli.CommandLine.Parameters;
 /** Command {@code webhook}: lists, adds, changes, removes and tests webhooks. */
 @Command(
         name = "webhook",
-        description = "Tell a chat or a program of publications, requests, outages and findings.",
+        description =
+                "Notify a chat group or a program about publications, change requests, outages and"
+                        + " findings.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
@@ -40,37 +42,45 @@ import picocli.CommandLine.Parameters;
 public final class WebhookCli {
     private static final String PATH = "/v3/admin/ops/webhook";
     private static final String URL =
-            "URL of the receiver; - reads it from standard input, before the secret.";
+            "The URL of the receiver. Use - to read it from standard input; with --secret-stdin,"
+                    + " the URL is the first line.";
 
-    /** Options of a webhook. */
+    /** The options that describe a webhook. */
     static final class Values {
         @Option(
                 names = "--format",
                 paramLabel = "FORMAT",
-                description = "json (at first), dingtalk, feishu, wecom or slack.")
+                description =
+                        "The message format: json (default for a new webhook), dingtalk, feishu,"
+                                + " wecom or slack.")
         private @Nullable String format;
 
         @Option(
                 names = "--events",
                 paramLabel = "LIST",
-                description = "Some of config, request, service, finding; at first all.")
+                description =
+                        "The events to send, separated by commas: config, request, service,"
+                                + " finding. A new webhook sends all events by default.")
         private @Nullable String events;
 
         @Option(
                 names = "--namespaces",
                 paramLabel = "LIST",
-                description = "Only events of these namespaces, and findings; empty for all.")
+                description =
+                        "Send only the events of these namespaces. An empty list means all"
+                                + " namespaces. This option does not filter findings.")
         private @Nullable String namespaces;
 
         @Option(
                 names = "--language",
                 paramLabel = "LANGUAGE",
-                description = "Of chat messages: en (at first) or zh.")
+                description =
+                        "The language of chat messages: en (default for a new webhook) or zh.")
         private @Nullable String language;
 
         @Option(
                 names = "--secret-stdin",
-                description = "Read the secret that signs messages from standard input.")
+                description = "Read a secret from standard input, and sign the messages with it.")
         private boolean readsSecret;
 
         Map<String, String> form(String name, @Nullable String url) throws IOException {
@@ -96,7 +106,7 @@ public final class WebhookCli {
         private static String line(BufferedReader in, String what) throws IOException {
             String line = in.readLine();
             if (line == null || line.isBlank()) {
-                throw new IOException("no " + what + " in standard input");
+                throw new IOException("there is no " + what + " in standard input");
             }
             return line;
         }
@@ -155,25 +165,25 @@ public final class WebhookCli {
         return done(command, "added", name);
     }
 
-    @Command(description = "Change the given values of a webhook; the others stay.")
+    @Command(description = "Change a webhook. Options that you leave out keep their values.")
     int change(
             @Mixin NodeCommand command,
             @Mixin Values values,
             @Parameters(paramLabel = "NAME") String name,
             @Option(names = "--url", paramLabel = "URL", description = URL) @Nullable String url,
-            @Option(names = "--no-secret", description = "Sign messages no longer.")
+            @Option(names = "--no-secret", description = "Stop signing the messages.")
                     boolean dropsSecret)
             throws IOException {
         Map<String, String> form = values.form(name, url);
         if (dropsSecret && form.put("secret", "") != null) {
-            throw new IOException("--no-secret and --secret-stdin exclude each other");
+            throw new IOException("--no-secret and --secret-stdin cannot be used together");
         }
         NodeClient node = command.node();
         node.object(node.put(PATH, form));
         return done(command, "changed", name);
     }
 
-    @Command(description = "Remove a webhook, with the events that wait for it.")
+    @Command(description = "Remove a webhook and discard its undelivered events.")
     int remove(@Mixin NodeCommand command, @Parameters(paramLabel = "NAME") String name)
             throws IOException {
         NodeClient node = command.node();
@@ -186,21 +196,31 @@ public final class WebhookCli {
         return done(command, "removed", name);
     }
 
-    @Command(description = "Send a test message now; exits with 1 if it is not accepted.")
+    @Command(
+            description =
+                    "Send a test message now. The exit code is 1 if the receiver does not accept"
+                            + " it.")
     int test(@Mixin NodeCommand command, @Parameters(paramLabel = "NAME") String name)
             throws IOException {
         NodeClient node = command.node();
         JsonObject result =
                 node.object(node.send(PATH + "/test", Map.of(), Map.of("name", name)))
                         .object("data")
-                        .orElseThrow(() -> new IOException("the answer of the node has no result"));
+                        .orElseThrow(
+                                () ->
+                                        new IOException(
+                                                "the node's answer does not contain the result of"
+                                                        + " the test"));
         boolean isDelivered = result.flag("delivered", false);
         if (command.json()) {
             command.print(json -> json.members(result));
         } else if (isDelivered) {
             command.out().println("the receiver of " + name + " has accepted the message");
         } else {
-            command.err().println("pharos: not delivered: " + result.text("failure", ""));
+            command.err()
+                    .println(
+                            "pharos: the test message was not delivered: "
+                                    + result.text("failure", ""));
         }
         return isDelivered ? 0 : ExitCodes.NEGATIVE;
     }

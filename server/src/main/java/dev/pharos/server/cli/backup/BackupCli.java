@@ -31,14 +31,14 @@ import picocli.CommandLine.Parameters;
         name = "backup",
         description = {
             "Write a consistent copy of all durable state of a node into one file. Ephemeral"
-                    + " instances are not included. A running node must be on this machine; of a"
-                    + " stopped node, the data folder is read. The file is checked before it gets"
-                    + " its name, and replaces an existing one.",
+                    + " instances are not included. If the node is running, it must be on this"
+                    + " machine. If it is stopped, the command reads its data folder. The command"
+                    + " verifies the new backup before it replaces an existing file.",
             "",
-            "A running node of a cluster can be backed up while a majority runs. When the"
-                    + " majority is lost for good, stop a remaining node and repeat the command:"
-                    + " the file then contains what this node knew to be committed, and pharos"
-                    + " restore starts a new cluster from it."
+            "You can back up a running cluster node only while a majority of the nodes is running."
+                    + " If the majority is lost permanently, stop one of the remaining nodes and"
+                    + " run the command there. The file then contains all writes that this node"
+                    + " knew to be committed. Use pharos restore to start a new cluster from it."
         },
         footer = {
             "",
@@ -57,8 +57,9 @@ public final class BackupCli implements Callable<Integer> {
     @Option(
             names = "--unconfirmed",
             description =
-                    "For a stopped node of a cluster: include the writes at the end of its log that"
-                            + " it did not know to be committed. Some may have been acknowledged.")
+                    "For a stopped cluster node: also include the last writes in its log, whose"
+                            + " commit the node had not seen yet. Clients may have received a"
+                            + " success for some of these writes.")
     private boolean unconfirmed;
 
     @Override
@@ -79,13 +80,14 @@ public final class BackupCli implements Callable<Integer> {
         }
         Path part = file.resolveSibling(file.getFileName() + ".part");
         Files.deleteIfExists(part);
-        Files.createFile(part, FileUtils.ownerOnly(folder)); // it has the key that signs tokens
+        // Only the owner may read the backup, because it contains the key that signs tokens.
+        Files.createFile(part, FileUtils.ownerOnly(folder));
         try {
             OptionalLong left = write(part);
             BackupSummary backupSummary = BackupSummary.of(part);
             FileUtils.sync(part);
             Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-            backupSummary.requireComplete("what was backed up into " + file);
+            backupSummary.requireComplete("the backup " + file);
             backupSummary.print(command, "backed up", file);
             left.ifPresent(entries -> command.err().println(ofMember(backupSummary, entries)));
             return 0;
@@ -94,21 +96,22 @@ public final class BackupCli implements Callable<Integer> {
         }
     }
 
-    /** Returns the note on a backup that was read from one stopped node of a cluster. */
+    /** Returns the warning for a backup that was read from a single stopped cluster node. */
     private static String ofMember(BackupSummary backupSummary, long left) {
+        String omitted =
+                "; the last "
+                        + left
+                        + " entries of its log are left out, because the node did not know whether"
+                        + " they were committed (--unconfirmed includes them)";
         return "this backup has the state of one node of a cluster, up to revision "
                 + backupSummary.counts().revision()
                 + "; newer writes that only other nodes had are missing"
-                + (left == 0
-                        ? ""
-                        : ("; the last %d entries of its log are left out, as it did not know them"
-                                        + " to be committed (--unconfirmed includes them)")
-                                .formatted(left));
+                + (left == 0 ? "" : omitted);
     }
 
     /**
-     * Writes the backup. Returns the number of log entries that were left out; empty when it comes
-     * from a running node or a standalone one.
+     * Writes the backup and returns the number of log entries that were left out. The result is
+     * empty if the node is running or is a standalone node.
      */
     private OptionalLong write(Path part) throws IOException {
         if (command.target().isNamed()
@@ -140,9 +143,9 @@ public final class BackupCli implements Callable<Integer> {
             throw new IOException(e.getMessage(), e);
         }
         throw new IOException(
-                "this node has last run with its configurations in a database, and the settings"
-                        + " found here have none (expected: a running node, or the home folder of"
-                        + " the node as the current one)");
+                "this node last stored its configurations in a database, but the settings in the"
+                        + " current folder name no database; start the node, or run this command in"
+                        + " the node's home folder");
     }
 
     private OptionalLong read(DataFolder folder, Path part) throws IOException {

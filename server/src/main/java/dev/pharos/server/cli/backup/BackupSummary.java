@@ -15,9 +15,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Contents of a backup that can be restored.
+ * A summary of the contents of a valid backup.
  *
- * @param unreadable history rows whose bodies were damaged before the backup was taken
+ * @param unreadable the history rows whose contents were already damaged when the backup was taken
  */
 record BackupSummary(
         long bytes,
@@ -28,7 +28,7 @@ record BackupSummary(
     /**
      * Reads and checks a whole backup.
      *
-     * @throws IOException when it cannot be restored
+     * @throws IOException if the backup cannot be restored
      */
     static BackupSummary of(Path backup) throws IOException {
         if (!Files.isRegularFile(backup)) {
@@ -49,10 +49,10 @@ record BackupSummary(
     }
 
     /**
-     * Fails when history is missing.
+     * Checks that the backup contains the complete history.
      *
-     * @param title description of the backup with its name, for the message
-     * @throws IOException naming the missing part of the history
+     * @param title the words that name the backup in the error message
+     * @throws IOException if history rows are unreadable
      */
     void requireComplete(String title) throws IOException {
         if (!unreadable.isEmpty()) {
@@ -73,15 +73,16 @@ record BackupSummary(
     }
 
     /**
-     * Names the safeguards of the backup. A restore ends the safeguards that were set after the
-     * backup, and the operator has to know that.
+     * Returns a message that lists the safeguards in the backup. The operator needs it, because a
+     * restore removes all safeguards that were set after the backup was taken.
      */
     String describeSafeguards() {
         return "protected namespaces in this backup: "
                 + namespaces(Safeguard.Kind.PROTECTION)
                 + "; namespaces with a syntax check: "
                 + namespaces(Safeguard.Kind.SYNTAX_CHECK)
-                + ". If you have added any since the backup, set them again after the start";
+                + ". If you have protected more namespaces or added syntax checks since the backup,"
+                + " do that again after you start the node";
     }
 
     private String namespaces(Safeguard.Kind kind) {

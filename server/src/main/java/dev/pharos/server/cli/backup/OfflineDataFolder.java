@@ -31,11 +31,11 @@ public final class OfflineDataFolder implements AutoCloseable {
     }
 
     /**
-     * Opens the state in a data folder, which the caller keeps open.
+     * Opens the state in a data folder. The caller must keep the folder open.
      *
-     * @param whole whether to include the entries at the end of the log that were not known to be
+     * @param whole whether to include the last log entries, which the node did not know to be
      *     committed
-     * @throws IOException when the folder has no readable state
+     * @throws IOException if the folder has no readable state
      */
     public static OfflineDataFolder of(DataFolder folder, boolean whole) throws IOException {
         String id = folder.nodeId(new SecureRandom());
@@ -45,7 +45,7 @@ public final class OfflineDataFolder implements AutoCloseable {
         }
         Path copy = folder.path().resolve(COPY);
         Path log = copy.resolve(own.getFileName());
-        FileUtils.delete(copy); // left by a killed process
+        FileUtils.delete(copy); // A killed process may have left a copy behind.
         try {
             long left = OfflineLogCopy.write(own, log, id, whole);
             return new OfflineDataFolder(id, own, log, OptionalLong.of(left));
@@ -55,22 +55,27 @@ public final class OfflineDataFolder implements AutoCloseable {
         }
     }
 
-    /** Returns the id of the node. */
     String id() {
         return id;
     }
 
-    /** Returns the folder of its log, or of the copy. */
+    /** Returns the folder of the log to read. For a cluster node, this is the temporary copy. */
     Path log() {
         return log;
     }
 
-    /** Returns the number of log entries left out at the end; empty for a standalone node. */
+    /**
+     * Returns the number of entries that were left out at the end of the log. The result is empty
+     * for a standalone node.
+     */
     public OptionalLong omittedEntries() {
         return omittedEntries;
     }
 
-    /** Replaces the path of the temporary copy in an error by the original path. */
+    /**
+     * Returns the error with the original path in its message, instead of the path of the temporary
+     * copy.
+     */
     IOException withOriginalPath(IOException failure) {
         return withOriginalPath(failure, log, own);
     }

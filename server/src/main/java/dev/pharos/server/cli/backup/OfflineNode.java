@@ -22,7 +22,7 @@ import java.io.IOException;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
-/** Node without sockets that loads the state of a stopped node for a backup. */
+/** Loads the state of a stopped node so that it can be backed up. It opens no ports. */
 public final class OfflineNode implements AutoCloseable {
     private final SystemRuntime runtime;
     private final DurableStorage storage;
@@ -35,20 +35,21 @@ public final class OfflineNode implements AutoCloseable {
     }
 
     /**
-     * Loads the state of a folder. Blocks.
+     * Loads the state from a folder. Blocks the caller.
      *
-     * @param folder stays open until this is closed
-     * @throws IOException when the folder is damaged
+     * @param folder the folder, which must stay open until this node is closed
+     * @throws IOException if the folder is damaged
      */
     public static OfflineNode open(OfflineDataFolder folder) throws IOException {
         return open(folder, components -> components);
     }
 
     /**
-     * Loads the state of a folder, with the configurations where the settings say.
+     * Loads the state from a folder, and the configurations from the store that the settings name.
      *
      * @param data the whole data folder
-     * @param policy applies when the folder and the database have different configurations
+     * @param policy the action to take if the folder and the database contain different
+     *     configurations
      */
     public static OfflineNode open(
             OfflineDataFolder folder, DataFolder data, LoadedSettings loaded, ConflictPolicy policy)

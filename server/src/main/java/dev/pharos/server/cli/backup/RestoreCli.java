@@ -20,10 +20,11 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description = {
             "Restore a backup into the data folder of a stopped node, or only check the file.",
-            "A node that then starts on this folder forms a new cluster. If its settings name a"
-                    + " database, the start writes the configurations there. A database that has"
-                    + " others needs --force or --keep-database; the versions that --force replaces"
-                    + " stay in its history."
+            "When you start a node on this folder, it forms a new cluster. If the node's settings"
+                    + " name a database, the node writes the restored configurations to that"
+                    + " database. If the database already contains different configurations, you"
+                    + " must give --force or --keep-database. The versions that --force replaces"
+                    + " stay in the history."
         },
         footer = {
             "",
@@ -44,7 +45,9 @@ public final class RestoreCli implements Callable<Integer> {
 
     @Option(
             names = "--force",
-            description = "Move existing data in the folder aside, and replace that of a database.")
+            description =
+                    "Move the existing data in the folder aside, and overwrite the data in the"
+                            + " database, if there is one.")
     private boolean force;
 
     @Option(
@@ -71,9 +74,10 @@ public final class RestoreCli implements Callable<Integer> {
             if (policy == RestorePolicy.REPLACE) {
                 format.err()
                         .println(
-                                "if this node has a database, the next start replaces its"
-                                        + " configurations and accounts by those of the backup; to"
-                                        + " leave them, repeat this command with --keep-database");
+                                "if this node has a database, the next start replaces the"
+                                        + " configurations and accounts in the database with the"
+                                        + " backup; to keep them, repeat this command with"
+                                        + " --keep-database");
             }
             if (policy == RestorePolicy.KEEP) {
                 format.err()
@@ -98,8 +102,8 @@ public final class RestoreCli implements Callable<Integer> {
     }
 
     /**
-     * Returns the policy. If the node has run without a database, --keep-database is ignored, so
-     * that the accounts of the backup are restored.
+     * Returns the restore policy that the options select. If the node has run without a database,
+     * {@code --keep-database} is ignored, so that the accounts in the backup are restored.
      */
     private RestorePolicy policy(DataFolder folder) throws IOException {
         if (keepsDatabase) {

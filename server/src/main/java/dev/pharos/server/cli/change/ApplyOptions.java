@@ -15,23 +15,28 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Options of commands that show changes first, and then publish or propose them as one request. */
+/**
+ * The options of commands that only show their changes by default. With these options, a command
+ * publishes the changes or proposes them as one change request.
+ */
 public final class ApplyOptions {
     public static final String REQUEST_INSTEAD = "use --request NOTE instead of --apply";
 
-    @Option(names = "--apply", description = "Publish the changes: all or none.")
+    @Option(
+            names = "--apply",
+            description = "Publish the changes. Either all of them are published, or none.")
     private boolean applies;
 
     @Option(
             names = "--note",
             paramLabel = "TEXT",
-            description = "With --apply: the reason, such as a commit.")
+            description = "With --apply: the reason for the changes, such as a commit ID.")
     private Optional<String> note = Optional.empty();
 
     @Option(
             names = "--request",
             paramLabel = "NOTE",
-            description = "Make a change request with this note instead.")
+            description = "Create a change request with this note, instead of publishing.")
     private Optional<String> request = Optional.empty();
 
     @Mixin private ForceOption force = new ForceOption();
@@ -41,8 +46,7 @@ public final class ApplyOptions {
     /** Refuses options that contradict each other. */
     public void check() throws IOException {
         if (request.isPresent() && (applies || note.isPresent())) {
-            throw new IOException(
-                    "--request NOTE excludes --apply and --note (expected: one of them)");
+            throw new IOException("--request NOTE cannot be used together with --apply or --note");
         }
         waiting.requirePublication(applies, "only --apply publishes");
     }
@@ -63,7 +67,7 @@ public final class ApplyOptions {
         return request.or(() -> note).orElse(fallback);
     }
 
-    /** Ends a command that changes nothing, and returns its exit code. */
+    /** Prints the result of a command that has changed nothing, and returns its exit code. */
     public int shown(boolean differs, OutputFormat format, Consumer<JsonWriter> members) {
         if (differs) {
             format.line(
@@ -75,10 +79,11 @@ public final class ApplyOptions {
     }
 
     /**
-     * Does with edits of one namespace what the options say, and returns the exit code.
+     * Shows, publishes or proposes the edits, depending on the options, and returns the exit code.
+     * All edits must belong to one namespace.
      *
-     * @param forced the parameters that {@link ForceOption} has made for these edits
-     * @param members what was shown, for {@code --json}
+     * @param forced the request parameters that {@link ForceOption} created for these edits
+     * @param members writes the differences for {@code --json}
      */
     public int make(
             OpsClient ops,
@@ -99,13 +104,16 @@ public final class ApplyOptions {
         ops.requireUnprotected(namespace, REQUEST_INSTEAD);
         Optional<JsonObject> published = ops.publish(namespace, note(defaultNote), edits, forced);
         if (published.isEmpty()) {
-            format.line("nothing differs any more");
+            format.line("nothing differs any more, so nothing was published");
             return shown(false, format, members);
         }
         return report(ops, published.get(), format, members);
     }
 
-    /** Prints a request that was created or published, waits, and returns the exit code. */
+    /**
+     * Prints a request that was created or published, and returns the exit code. With {@code
+     * --wait}, it first waits until the listeners have the new contents.
+     */
     public int report(
             OpsClient ops, JsonObject made, OutputFormat format, Consumer<JsonWriter> members) {
         new RequestText(ops, made).outcome(applies ? "published" : "created").forEach(format::line);

@@ -15,10 +15,16 @@ public final class ConfigOptions {
             description = "The data ID of the configuration.")
     private String dataId = "";
 
-    @Option(names = "--group", paramLabel = "NAME", description = "Its group (DEFAULT_GROUP).")
+    @Option(
+            names = "--group",
+            paramLabel = "NAME",
+            description = "The group of the configuration (default: DEFAULT_GROUP).")
     private String group = "DEFAULT_GROUP";
 
-    @Option(names = "--namespace", paramLabel = "ID", description = "Its namespace (public).")
+    @Option(
+            names = "--namespace",
+            paramLabel = "ID",
+            description = "The namespace of the configuration (default: public).")
     private String namespace = "";
 
     public String dataId() {
@@ -29,7 +35,7 @@ public final class ConfigOptions {
         return new ConfigKey(Namespace.of(namespace), group, dataId);
     }
 
-    /** Returns the identification as request parameters, together with others. */
+    /** Returns the given request parameters plus the data ID, group and namespace. */
     public Map<String, String> toParameters(Map<String, String> others) {
         Map<String, String> all = new TreeMap<>(others);
         all.put("dataId", dataId);

@@ -19,19 +19,22 @@ import picocli.CommandLine.Option;
  * Reads the content of a configuration from a file or standard input, and converts its encoding.
  */
 public final class ContentFile {
-    /** Latin, Greek and Cyrillic text, whose bytes in UTF-8 are also Chinese characters in GBK. */
+    /**
+     * Matches Latin, Greek and Cyrillic text. The UTF-8 bytes of such text are also valid Chinese
+     * characters in GBK.
+     */
     private static final Pattern EUROPEAN_TEXT =
             Pattern.compile("[\\x{00}-\\x{17F}\\x{386}-\\x{3CE}\\x{400}-\\x{45F}]*");
 
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
-            description = "Encoding of a file that is not UTF-8: GBK, UTF-16LE, ...")
+            description = "The encoding of the file if it is not UTF-8, such as GBK or UTF-16LE.")
     private String encoding = UTF_8.name();
 
     /**
-     * Returns the text of a file; {@code -} is standard input. Fails when the file has another
-     * encoding.
+     * Returns the text of a file, or of standard input if the name is {@code -}. Fails if the text
+     * is not in the requested encoding.
      */
     public String read(Path file) throws IOException {
         boolean isInput = file.toString().equals("-");
@@ -49,9 +52,9 @@ public final class ContentFile {
     }
 
     /**
-     * Returns the text of one of many files, which different editors may have saved. The requested
-     * encoding applies unless the file has a byte-order mark or is certainly UTF-8. Fails for a
-     * file that is plausible text both in UTF-8 and in the requested encoding.
+     * Decodes one file of a folder whose files may have different encodings. The requested encoding
+     * is used unless the file has a byte-order mark or is certainly UTF-8. Fails if the file is
+     * plausible text both in UTF-8 and in the requested encoding.
      */
     public String decodeOneOfMany(String name, byte[] bytes) throws IOException {
         Charset requested = requested();
@@ -85,7 +88,7 @@ public final class ContentFile {
         if (!requested.equals(UTF_8) && likely.equals(UTF_8) && wouldGarble(bytes, requested)) {
             throw new IOException(name + " is text in UTF-8 already (leave out --encoding)");
         }
-        // Without a byte-order mark, Java would take UTF-16 for big-endian.
+        // Without a byte-order mark, Java would assume that UTF-16 is big-endian.
         boolean isUtf16 = requested.equals(UTF_16) && likely.name().startsWith("UTF-16");
         Charset expected = isUtf16 ? likely : requested;
         CharBuffer text =
@@ -105,7 +108,7 @@ public final class ContentFile {
                             + TextEncoding.recommend(bytes)
                                     .filter(other -> !other.equals(expected))
                                     .map(ContentFile::remedy)
-                                    .orElse(" (--encoding NAME converts it from another)"));
+                                    .orElse(" (give its encoding with --encoding NAME)"));
         }
         String content = text.flip().toString();
         return expected.equals(UTF_8) ? content : TextEncoding.withoutMark(content);
@@ -116,9 +119,12 @@ public final class ContentFile {
     }
 
     /**
-     * Returns whether text in UTF-8 would lose its meaning in another encoding. Text in GBK can by
-     * chance be valid UTF-8 with characters of two bytes, but hardly with characters of three. Text
-     * with one byte for each character is hardly ever valid UTF-8, unless it is ASCII.
+     * Returns whether the bytes are almost certainly UTF-8, so that decoding them with the other
+     * encoding would garble the text.
+     *
+     * <p>GBK text can by chance be valid UTF-8 with two-byte characters, but hardly ever with
+     * three-byte characters. Text in a single-byte encoding is hardly ever valid UTF-8, unless it
+     * is ASCII.
      */
     private static boolean wouldGarble(byte[] utf8, Charset other) {
         boolean isSingleByte = other.canEncode() && other.newEncoder().maxBytesPerChar() == 1;

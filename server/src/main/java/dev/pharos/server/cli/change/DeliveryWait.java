@@ -18,11 +18,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Follows a publication until all listeners have it. */
+/** Waits until all listeners have received a published change. */
 public final class DeliveryWait {
     private static final Duration PAUSE = Duration.ofMillis(400);
 
-    /** With more configurations, it is quicker to read their whole namespace. */
+    /**
+     * Up to this many configurations are read one by one. For a larger number, it is faster to read
+     * the whole namespace.
+     */
     private static final int SINGLE_READS_MAX = 50;
 
     private final OpsClient ops;
@@ -31,21 +34,24 @@ public final class DeliveryWait {
     private final Replacement replacement;
 
     /**
-     * Whether every listener should get the formal version, so that a listener on a gray release is
-     * a failure.
+     * Whether every listener should get the formal version. If so, a listener that stays on a gray
+     * release counts as a failure.
      */
     private final boolean isForAll;
 
-    /** Tells what has replaced the publication, since listeners are judged by what is current. */
+    /**
+     * Detects whether a later change has replaced the publication. This check is needed because the
+     * node compares listeners with the current content, not with the awaited content.
+     */
     private interface Replacement {
         Optional<String> find() throws IOException;
     }
 
     /**
-     * End of a wait.
+     * The result of a wait.
      *
-     * @param delivery the last answer of the node, if there was one
-     * @param failure why the delivery is not confirmed
+     * @param delivery the last delivery status that the node returned, if any
+     * @param failure the reason why the delivery is not confirmed, or empty on success
      */
     public record Result(Optional<JsonObject> delivery, Optional<String> failure) {}
 
@@ -62,7 +68,7 @@ public final class DeliveryWait {
         this.replacement = replacement;
     }
 
-    /** Follows the content with an md5. */
+    /** Creates a wait for the content that has the given md5. */
     public static DeliveryWait ofConfig(OpsClient ops, ConfigKey key, String md5) {
         return new DeliveryWait(
                 ops,
@@ -72,13 +78,19 @@ public final class DeliveryWait {
                 true);
     }
 
-    /** Follows whatever each listener of a configuration should have. */
+    /**
+     * Creates a wait that ends when each listener has the content that applies to it, whether
+     * formal or gray.
+     */
     public static DeliveryWait ofListeners(OpsClient ops, ConfigKey key) {
         return new DeliveryWait(
                 ops, "/config/delivery", OpsClient.parameters(key), Optional::empty, false);
     }
 
-    /** Follows a request that is published or has a gray release, or whose gray release ends. */
+    /**
+     * Creates a wait for a change request that was just published, or whose gray release has just
+     * started or stopped.
+     */
     public static DeliveryWait ofRequest(OpsClient ops, JsonObject request) {
         long id = request.number("id", 0);
         return new DeliveryWait(
@@ -89,13 +101,17 @@ public final class DeliveryWait {
                 RequestText.isPublished(request));
     }
 
-    /** Asks until the delivery is complete or the time is over, and reports each change. */
-    @SuppressWarnings("checkstyle:sleep") // a command has nothing else to do between its polls
+    /**
+     * Polls the node until the delivery is complete or the timeout expires. Reports progress
+     * whenever the counts change.
+     */
+    @SuppressWarnings("checkstyle:sleep") // A command has nothing else to do between two polls.
     public Result await(Duration timeout, Consumer<String> progress) {
         long sinceNanos = System.nanoTime();
         Optional<JsonObject> last = Optional.empty();
         try {
-            // A client that polls is absent for a moment, so that one answer can miss it.
+            // The delivery must be complete twice in a row. A long-polling client is briefly absent
+            // between its requests, so a single answer can miss it.
             int completeInARow = 0;
             while (true) {
                 JsonObject now = ops.read(path, query);
@@ -125,24 +141,27 @@ public final class DeliveryWait {
         }
     }
 
-    /** Returns whether all nodes have answered, and no listener lags. */
+    /** Returns whether all nodes have answered and all listeners are up to date. */
     public static boolean isComplete(JsonObject delivery) {
         return lagging(delivery) == 0 && delivery.texts("silentNodes").isEmpty();
     }
 
-    /** Returns how far a delivery is, with the names of the listeners that lag. */
+    /**
+     * Returns lines that describe the progress of a delivery and name the listeners that are not up
+     * to date.
+     */
     public static List<String> describe(JsonObject delivery) {
         List<String> lines = new ArrayList<>(List.of(count(delivery)));
         List<JsonObject> named = delivery.objects("lagging");
         for (JsonObject one : named) {
             String program = (one.text("app", "") + " " + one.text("agent", "")).strip();
             lines.add(
-                    "  lags: "
+                    "  not up to date: "
                             + address(one)
                             + (program.isEmpty() ? "" : " (" + program + ")")
-                            + " with "
+                            + " for "
                             + Words.name(one)
-                            + (one.flag("away", false) ? "; it has not asked again" : ""));
+                            + (one.flag("away", false) ? "; it has not polled again" : ""));
         }
         if (lagging(delivery) > named.size()) {
             lines.add("  and " + (lagging(delivery) - named.size()) + " more");
@@ -169,13 +188,13 @@ public final class DeliveryWait {
         int listeners = delivery.integer("listeners", 0);
         if (listeners == 0) {
             return delivery.texts("silentNodes").isEmpty()
-                    ? "no client listens to it now"
-                    : "no client listens to it at the nodes that answer";
+                    ? "no client is listening now"
+                    : "no client is listening on the nodes that answered";
         }
         int upToDate = delivery.integer("upToDate", 0);
         int held = heldByGray(delivery);
         return held == 0
-                ? upToDate + " of " + listeners + " listeners have it"
+                ? upToDate + " of " + listeners + " listeners are up to date"
                 : (upToDate - held)
                         + " of "
                         + listeners
@@ -186,8 +205,8 @@ public final class DeliveryWait {
     }
 
     /**
-     * Returns the number of listeners whose gray release differs from the formal version. Release
-     * 0.3.0 reports only all gray listeners.
+     * Returns the number of listeners whose gray release differs from the formal version. A node of
+     * release 0.3.0 does not report that number, so all its gray listeners are counted.
      */
     private static int heldByGray(JsonObject delivery) {
         return delivery.integer("heldByGray", delivery.integer("onGray", 0));
@@ -215,9 +234,9 @@ public final class DeliveryWait {
                 lagging(delivery) > 0
                         ? "after "
                                 + timeout.toSeconds()
-                                + " s it has not reached "
+                                + " s the change has not reached "
                                 + Words.count(lagging(delivery), "listener")
-                        : "the delivery cannot be confirmed without "
+                        : "the delivery cannot be confirmed without an answer from "
                                 + String.join(", ", delivery.texts("silentNodes")));
     }
 
@@ -226,7 +245,7 @@ public final class DeliveryWait {
         if (!RequestText.isPublished(then)) {
             return then.text("gray").equals(now.text("gray"))
                     ? Optional.empty()
-                    : Optional.of("somebody has changed or ended the gray release meanwhile");
+                    : Optional.of("somebody has changed or stopped the gray release since then");
         }
         Namespace namespace = Namespace.of(now.text("namespaceId", ""));
         Map<ConfigKey, String> md5s = new TreeMap<>();
@@ -263,6 +282,6 @@ public final class DeliveryWait {
                 : Optional.of(
                         "somebody else has changed "
                                 + ConfigKey.brief(others)
-                                + " meanwhile, and listeners get that instead");
+                                + " since then, and listeners get that later version instead");
     }
 }

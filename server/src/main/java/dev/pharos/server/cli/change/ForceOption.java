@@ -19,13 +19,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /**
- * The option {@code --force}, which accepts contents that do not parse: all of them, or the named
- * ones.
+ * The option {@code --force}, which accepts contents with syntax errors. It applies either to all
+ * configurations of a command or only to the named configurations.
  */
 public final class ForceOption {
     /**
-     * Value of the option without a name. Scripts for release 0.3.0 may also write {@code
-     * --force=true}.
+     * The value that the option has when it is given without a name. Scripts written for release
+     * 0.3.0 may also pass {@code --force=true}.
      */
     private static final String ALL = "true";
 
@@ -37,8 +37,9 @@ public final class ForceOption {
             paramLabel = "FILE",
             preprocessor = OnlyAttachedValue.class,
             description =
-                    "Accept contents that do not parse. --force=FILE accepts only this file or"
-                            + " [GROUP/]DATA_ID, and may be repeated.")
+                    "Accept contents that have syntax errors. To accept only one configuration,"
+                            + " write --force=FILE or --force=[GROUP/]DATA_ID. You can repeat this"
+                            + " option.")
     private List<String> names = new ArrayList<>();
 
     /**
@@ -47,7 +48,7 @@ public final class ForceOption {
      */
     static final class OnlyAttachedValue implements IParameterPreprocessor {
         @Override
-        @SuppressWarnings("JdkObsolete") // the type is the library's
+        @SuppressWarnings("JdkObsolete") // Picocli's interface requires a Stack.
         public boolean preprocess(
                 Stack<String> words,
                 CommandSpec command,
@@ -60,17 +61,18 @@ public final class ForceOption {
         }
     }
 
-    /** Returns whether the content of a configuration is accepted although it does not parse. */
+    /** Returns whether the user has allowed syntax errors in this configuration. */
     public boolean accepts(ConfigKey key, Optional<Path> file) {
         return names.stream().anyMatch(name -> name.equals(ALL) || matches(name, key, file));
     }
 
     /**
-     * Returns the parameters that tell the node which contents to accept.
+     * Returns the request parameters that tell the node which contents to accept despite syntax
+     * errors.
      *
-     * @param keys the configurations that the command has
-     * @param files the files of those configurations that have one
-     * @throws IOException if a name matches none of them
+     * @param keys all configurations of the command
+     * @param files the file of each configuration that comes from a file
+     * @throws IOException if a name given with {@code --force} matches no configuration
      */
     public Map<String, String> parameters(Collection<ConfigKey> keys, Map<ConfigKey, Path> files)
             throws IOException {

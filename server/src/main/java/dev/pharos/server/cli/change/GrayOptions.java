@@ -8,14 +8,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
-/** Options that select the clients of a gray release, or stop it. */
+/** The options that select the clients of a gray release, or stop the release. */
 public final class GrayOptions {
     @Option(
             names = "--percent",
             paramLabel = "N",
             description =
-                    "For this share of all addresses, 1 to 100. A larger one keeps the clients of a"
-                            + " smaller.")
+                    "Release to this percentage of all client addresses, from 1 to 100. When you"
+                            + " raise the percentage, the clients that were already selected stay"
+                            + " selected.")
     private Optional<Integer> percent = Optional.empty();
 
     @Option(
@@ -23,17 +24,23 @@ public final class GrayOptions {
             paramLabel = "IP",
             split = ",",
             description =
-                    "For these clients, instead of the earlier ones; config listeners shows them.")
+                    "Release to the clients with these addresses. The list replaces the earlier"
+                            + " list. Run config listeners to see the addresses.")
     private List<String> addresses = new ArrayList<>();
 
-    @Option(names = "--stop", description = "End it: its clients return to the published content.")
+    @Option(
+            names = "--stop",
+            description = "Stop the gray release. Its clients return to the published content.")
     private boolean stops;
 
     public boolean stops() {
         return stops;
     }
 
-    /** Returns the selected clients as parameters; empty if there are none. */
+    /**
+     * Returns the request parameters that select the clients. The map is empty if no clients are
+     * selected.
+     */
     public Map<String, String> rule() throws IOException {
         Map<String, String> rule = new TreeMap<>();
         percent.ifPresent(share -> rule.put("percent", String.valueOf(share)));
@@ -41,12 +48,12 @@ public final class GrayOptions {
             rule.put("addresses", String.join(",", addresses));
         }
         if (stops && !rule.isEmpty()) {
-            throw new IOException("--stop excludes --percent and --address");
+            throw new IOException("--stop cannot be used together with --percent or --address");
         }
         return rule;
     }
 
-    /** Returns the selected clients in words. */
+    /** Returns a readable description of the selected clients. */
     public String clients() {
         return RequestText.rule(
                 String.join(",", addresses) + percent.map(share -> "," + share + "%").orElse(""));

@@ -15,14 +15,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Tells the user which clients do not get a published content, because a gray release gives them
- * another content.
+ * Warns the user about clients that do not get the published content because they are in a gray
+ * release.
  */
 public record GrayWarnings(OpsClient ops) {
     private static final int NAMED_MAX = 10;
     private static final int PAGE = 500;
 
-    /** Gray release whose content differs from the formal version. */
+    /** A gray release whose content differs from the formal version. */
     private record Gray(ConfigKey key, String clients, String option, boolean hasFormal) {}
 
     /** Returns the warnings for the configurations of a request that was published. */
@@ -75,7 +75,6 @@ public record GrayWarnings(OpsClient ops) {
         }
     }
 
-    /** Returns the warnings for one configuration. */
     public List<String> of(ConfigKey key) {
         return of(key.namespace(), key::equals);
     }
@@ -140,8 +139,8 @@ public record GrayWarnings(OpsClient ops) {
 
     private static List<String> unknown(Exception failure) {
         return List.of(
-                "pharos: warning: clients of a gray release may get another content; the node did"
-                        + " not list its gray releases: "
+                "pharos: warning: cannot check for gray releases, so some clients may get a"
+                        + " different content: "
                         + failure.getMessage());
     }
 }

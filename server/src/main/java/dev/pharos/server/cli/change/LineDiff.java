@@ -10,14 +10,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 
-/** Line-based difference of two texts, with some unchanged lines around each change. */
+/** Compares two texts line by line, and shows a few unchanged lines around each change. */
 public final class LineDiff {
     private static final int CONTEXT_LINES = 3;
 
     private LineDiff() {}
 
     /**
-     * Returns lines prefixed with '-', '+' or a space, and "..." for omitted ones; empty if equal.
+     * Returns the lines of the diff, each prefixed with '-', '+' or a space. A line "..." stands
+     * for omitted lines. The list is empty if the texts are equal.
      */
     public static List<String> between(String before, String after) {
         List<String> older = before.lines().toList();
@@ -30,12 +31,17 @@ public final class LineDiff {
                 UnifiedDiffUtils.generateUnifiedDiff("", "", older, patch, CONTEXT_LINES);
         boolean omitsStart = patch.getDeltas().getFirst().getSource().getPosition() > CONTEXT_LINES;
         return unified.stream()
-                .skip(omitsStart ? 2 : 3) // two file names, then the header of the first hunk
+                // Skips the two file names, and the first hunk header unless it marks omitted
+                // lines.
+                .skip(omitsStart ? 2 : 3)
                 .map(line -> line.startsWith("@@") ? "..." : line)
                 .toList();
     }
 
-    /** Returns the fewest changes, or one changed block if finding them would take too long. */
+    /**
+     * Returns the smallest set of changes. If finding it would take too long, returns a single
+     * changed block instead.
+     */
     private static List<Change> changes(List<String> older, List<String> newer) {
         try {
             return new MyersDiff<String>().computeDiff(older, newer, new WorkLimit());
@@ -53,7 +59,10 @@ public final class LineDiff {
         }
     }
 
-    /** Ends the search, whose time is at worst the product of its edits and of all lines. */
+    /**
+     * Cancels a diff that takes too long. In the worst case, the time is proportional to the number
+     * of edits times the number of lines.
+     */
     private static final class WorkLimit implements DiffAlgorithmListener {
         private static final int EDITS_MAX = 4000;
         private static final long COMPARISONS_MAX = 400_000_000;

@@ -10,7 +10,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** A change request in lines for people. The lines are not escaped yet. */
+/**
+ * Formats a change request as lines of text. The caller must escape control characters before it
+ * prints them.
+ */
 public record RequestText(OpsClient ops, JsonObject request) {
     private static final List<Map.Entry<String, String>> METADATA =
             List.of(
@@ -23,19 +26,23 @@ public record RequestText(OpsClient ops, JsonObject request) {
                     Map.entry("schema", "schema"));
 
     /**
-     * Returns whether the answer to a step tells of a publication, which the log may record later.
+     * Returns whether the request is published or being published. The log may record the end of a
+     * publication only after the node has answered.
      */
     public static boolean isPublished(JsonObject answer) {
         return answer.text("status", "").matches("PUBLISHED|PUBLISHING");
     }
 
-    /** Returns the status in words. */
+    /** Returns the status of the request as readable text. */
     public String status() {
         String status = words(request.text("status", ""));
         return status.equals("publishing") ? "being published" : status;
     }
 
-    /** Returns what has been done, such as {@code approved}, and what can be done next. */
+    /**
+     * Returns lines that report a completed step, such as {@code approved}, and list the possible
+     * next commands.
+     */
     public List<String> outcome(String done) {
         List<String> lines = new ArrayList<>();
         lines.add(
@@ -91,7 +98,7 @@ public record RequestText(OpsClient ops, JsonObject request) {
                             + ": "
                             + words(event.text("kind", ""))
                             + (place.isEmpty() ? "" : " on " + place));
-            // The bar keeps a comment from posing as a step of another user.
+            // The bar prevents the text of a comment from looking like another user's action.
             event.text("text", "").lines().forEach(line -> lines.add("    | " + line));
         }
         if (!steps().isEmpty()) {
@@ -102,12 +109,12 @@ public record RequestText(OpsClient ops, JsonObject request) {
         return lines;
     }
 
-    /** Returns the rule of a gray release as people write it. */
+    /** Returns the rule of a gray release as readable text. */
     public static String rule(String rule) {
         return rule.replaceFirst("^,", "").replace(",", ", ").replace("%", "% of all addresses");
     }
 
-    /** Returns a line for each field beside the content that differs. */
+    /** Returns one line for each metadata field that differs. */
     public static List<String> metadata(Optional<JsonObject> before, JsonObject after) {
         List<String> lines = new ArrayList<>();
         for (Map.Entry<String, String> member : METADATA) {
@@ -126,7 +133,10 @@ public record RequestText(OpsClient ops, JsonObject request) {
         return lines;
     }
 
-    /** Returns a line for each change, so that a mistyped name shows as a new configuration. */
+    /**
+     * Returns one line for each change. The line says whether the configuration is new, so that the
+     * user can notice a mistyped name.
+     */
     public List<String> titles() {
         return request.objects("changes").stream().map(RequestText::title).toList();
     }
@@ -143,13 +153,13 @@ public record RequestText(OpsClient ops, JsonObject request) {
         List<String> lines = new ArrayList<>();
         lines.add("=== " + title(change));
         if (change.flag("outdated", false)) {
-            lines.add("! outdated: it has changed since the request was saved");
+            lines.add("! outdated: this configuration has changed since the request was saved");
         }
         change.object("problem")
                 .ifPresent(
                         one ->
                                 lines.add(
-                                        "! it "
+                                        "! the new content "
                                                 + new SyntaxProblem(
                                                         one.text("format", ""),
                                                         one.integer("line", 0),
@@ -169,12 +179,12 @@ public record RequestText(OpsClient ops, JsonObject request) {
         List<String> steps = new ArrayList<>();
         if (isOutdated) {
             steps.add(
-                    "it is outdated, and cannot be published until its author gives those"
-                            + " configurations again, or makes a new request");
+                    "the request is outdated and cannot be published; its author must revise the"
+                            + " outdated configurations or create a new request");
         } else if (may.contains("APPROVE")) {
             steps.add(approve);
         } else if (status().equals("open") && !may.contains("PUBLISH")) {
-            steps.add("it needs the approval of a second user: " + approve);
+            steps.add("the request needs the approval of a second user: " + approve);
         }
         if (may.contains("PUBLISH") && !isOutdated) {
             steps.add(ops.command("request publish " + id() + seen + " --wait"));
@@ -190,7 +200,7 @@ public record RequestText(OpsClient ops, JsonObject request) {
         if (may.contains("REVISE")) {
             steps.add(revise);
         } else if (status().equals("rejected")) {
-            steps.add("its author can revise it: " + revise);
+            steps.add("the author can revise the request: " + revise);
         }
         if (may.contains("WITHDRAW")) {
             steps.add(ops.command("request withdraw " + id()));

@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads the contents that a node has. */
+/** Reads configurations and namespaces from a node. */
 public record StoredConfigs(OpsClient ops) {
     private static final String CONFIGS = "/v1/cs/configs";
 
-    /** Small, because the contents are in the pages. */
+    /** The page size. It is small because each item includes its content. */
     private static final int PAGE = 100;
 
     /** Returns the content of a configuration; empty if there is none. */
@@ -42,7 +42,10 @@ public record StoredConfigs(OpsClient ops) {
                 : Optional.of(content(ops.node().object(response)));
     }
 
-    /** Returns all contents of a namespace that the user may read. Fails for a mistyped one. */
+    /**
+     * Returns all configurations of a namespace that the user may read. Fails if the namespace is
+     * empty and was never created, because its ID is then probably mistyped.
+     */
     public SortedMap<ConfigKey, ConfigContent> all(Namespace namespace, Progress progress)
             throws IOException {
         SortedMap<ConfigKey, ConfigContent> all = new TreeMap<>();
@@ -64,12 +67,13 @@ public record StoredConfigs(OpsClient ops) {
         for (int page = 1; page == 1 || (page - 1) * PAGE < total; page++) {
             search.put("pageNo", String.valueOf(page));
             JsonObject answer = ops.node().object(CONFIGS, search);
-            // A removal shifts the pages, so that another configuration would be missed.
+            // A removal shifts the later pages, so this loop could miss a configuration.
             if (page > 1 && total != answer.integer("totalCount", 0)) {
                 throw new IOException(
                         "configurations of "
                                 + namespace.id()
-                                + " were added or removed while it was read (try again)");
+                                + " were added or removed while the namespace was being read (try"
+                                + " again)");
             }
             total = answer.integer("totalCount", 0);
             for (JsonObject one : answer.objects("pageItems")) {
@@ -87,12 +91,15 @@ public record StoredConfigs(OpsClient ops) {
         return all;
     }
 
-    /** Returns the namespaces that were created, and the public one. */
+    /** Returns the public namespace and all namespaces that were explicitly created. */
     public List<JsonObject> namespaces() throws IOException {
         return ops.node().object("/v1/console/namespaces", Map.of()).objects("data");
     }
 
-    /** Fails for a namespace that was not created and has no configurations: it is mistyped. */
+    /**
+     * Fails if the namespace was never created and has no configurations. Its ID is then probably
+     * mistyped.
+     */
     public void requireKnown(Namespace namespace) throws IOException {
         Map<String, String> search =
                 Map.of(
@@ -133,7 +140,7 @@ public record StoredConfigs(OpsClient ops) {
                         + namespace.id()
                         + " (see "
                         + ops.command("namespace list")
-                        + "; for a new one: "
+                        + "; to create it, run "
                         + ops.command("namespace create " + Words.quoted(namespace.id()))
                         + ")");
     }

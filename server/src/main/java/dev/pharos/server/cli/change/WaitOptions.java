@@ -12,14 +12,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
-/** Options that follow a publication to its listeners. */
+/** The options that make a command wait until the listeners have received its change. */
 public final class WaitOptions {
     private static final int DEFAULT_SECONDS = 30;
 
     @Option(
             names = "--wait",
             description =
-                    "Return when all listeners have it; else name those that lag, and exit with 1.")
+                    "Wait until all listeners have received the change. After a timeout, list the"
+                            + " listeners that are not up to date, and exit with 1.")
     private boolean waits;
 
     private Optional<Duration> timeout = Optional.empty();
@@ -27,7 +28,7 @@ public final class WaitOptions {
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "Wait for so long (30); implies --wait.")
+            description = "The maximum time to wait (default: 30). Implies --wait.")
     void timeout(int seconds) {
         timeout = Optional.of(Duration.ofSeconds(Math.max(0, seconds)));
     }
@@ -36,14 +37,20 @@ public final class WaitOptions {
         return waits || timeout.isPresent();
     }
 
-    /** Refuses a wait where nothing is published, since a script would take it for a delivery. */
+    /**
+     * Rejects {@code --wait} if the command publishes nothing. Otherwise a script could mistake the
+     * success for a confirmed delivery.
+     */
     public void requirePublication(boolean publishes, String otherwise) throws IOException {
         if (isWanted() && !publishes) {
             throw new IOException("--wait has nothing to wait for: " + otherwise);
         }
     }
 
-    /** Fails before the publish if the node is too old to tell, or wants a login for it. */
+    /**
+     * Checks that the node can report deliveries, if the user wants to wait. Call this before
+     * publishing. It fails if the node is too old or requires a login.
+     */
     public void requireSupport(OpsClient ops, ConfigKey key) throws IOException {
         if (isWanted()) {
             ops.read("/config/delivery", OpsClient.parameters(key));
@@ -51,9 +58,10 @@ public final class WaitOptions {
     }
 
     /**
-     * Waits if that is wanted, prints the result, and returns the exit code.
+     * Waits for the delivery if the user asked for that, then prints the result and returns the
+     * exit code.
      *
-     * @param members what was done, for {@code --json}
+     * @param members writes the command's own result for {@code --json}
      */
     public int finish(DeliveryWait wait, OutputFormat format, Consumer<JsonWriter> members) {
         if (!isWanted()) {

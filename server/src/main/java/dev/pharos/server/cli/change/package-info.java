@@ -1,4 +1,4 @@
-/** Calls and texts of the commands that review, publish and follow changes. */
+/** Options, requests and output that are shared by the commands that review and publish changes. */
 @NullMarked
 package dev.pharos.server.cli.change;
 

@@ -7,10 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Edit of one configuration in a request, in the members that the API has for it. */
+/**
+ * An edit of one configuration in a change request, expressed as the JSON members that the API
+ * expects.
+ */
 public record Edit(ConfigKey key, Map<String, String> members) {
 
-    /** Sets the content; type, description, application and tags stay. */
+    /** Sets the content. The type, description, application and tags do not change. */
     public static Edit put(ConfigKey key, String content) {
         return new Edit(key, Map.of("content", content));
     }
@@ -19,12 +22,14 @@ public record Edit(ConfigKey key, Map<String, String> members) {
         return new Edit(key, Map.of("remove", "true"));
     }
 
-    /** Takes a configuration out of a request. */
+    /** Removes a configuration from a request, so that the request leaves it unchanged. */
     public static Edit keep(ConfigKey key) {
         return new Edit(key, Map.of("keep", "true"));
     }
 
-    /** Copies the configuration of another namespace, if that still has this md5. */
+    /**
+     * Copies the configuration from another namespace, provided that the source still has this md5.
+     */
     public static Edit copy(ConfigKey key, Namespace from, String md5) {
         return new Edit(key, Map.of("from", from.id(), "fromMd5", md5));
     }
@@ -34,7 +39,7 @@ public record Edit(ConfigKey key, Map<String, String> members) {
         return with("baseMd5", Optional.of(md5));
     }
 
-    /** Adds a member, if it has a value. */
+    /** Returns a copy with an additional JSON member. An empty value adds nothing. */
     public Edit with(String name, Optional<String> value) {
         Map<String, String> all = new TreeMap<>(members);
         value.ifPresent(text -> all.put(name, text));

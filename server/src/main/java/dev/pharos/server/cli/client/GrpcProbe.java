@@ -17,7 +17,8 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * Tells whether gRPC is spoken at a port. A proxy accepts connections even if nothing is behind it.
+ * Checks whether a gRPC server answers at a port. A successful TCP connection is not enough,
+ * because a proxy accepts connections even if no server is behind it.
  */
 public final class GrpcProbe {
     private static final int TIMEOUT_MILLIS = 5_000;
@@ -25,12 +26,17 @@ public final class GrpcProbe {
     private static final int TYPE_AT = 3;
     private static final int SETTINGS = 4;
 
-    /** Preface of HTTP/2, with an empty frame of settings. Source: RFC 9113, 3.4. */
+    /**
+     * The HTTP/2 connection preface, followed by an empty SETTINGS frame (RFC 9113, section 3.4).
+     */
     private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0";
 
     private GrpcProbe() {}
 
-    /** Returns why it is not; empty if it is. Blocks for a few seconds. */
+    /**
+     * Returns the reason why gRPC does not work at the port, or empty if it works. May block for a
+     * few seconds.
+     */
     public static Optional<Phrase> problem(String host, int port) {
         try (Socket socket = connect(host, port)) {
             byte[] head = greet(socket);
@@ -40,14 +46,15 @@ public final class GrpcProbe {
             }
             return Optional.of(
                     head.length == 0
-                            ? new Phrase("the connection is closed without an answer", "连接未经应答即被关闭")
-                            : new Phrase("another protocol is spoken there", "该端口使用的是其他协议"));
+                            ? new Phrase(
+                                    "the connection was closed without an answer", "连接未经应答即被关闭")
+                            : new Phrase("the port uses another protocol", "该端口使用的是其他协议"));
         } catch (IOException e) {
             return Optional.of(describe(e));
         }
     }
 
-    /** Returns why a connection has failed. */
+    /** Returns a short description of a connection failure. */
     public static Phrase describe(Throwable failure) {
         return switch (failure) {
             case ConnectException _ -> new Phrase("connection refused", "连接被拒绝");
@@ -63,12 +70,15 @@ public final class GrpcProbe {
         try {
             socket.getOutputStream().write(PREFACE.getBytes(US_ASCII));
             return socket.getInputStream().readNBytes(FRAME_HEAD_BYTES);
-        } catch (SocketException _) { // reset by the other end
+        } catch (SocketException _) { // The server has reset the connection.
             return new byte[0];
         }
     }
 
-    /** A certificate or an alert shows TLS; whether clients trust it is their own setting. */
+    /**
+     * Returns whether the port uses TLS. An untrusted certificate or a TLS alert also counts,
+     * because trust depends on the settings of each client.
+     */
     private static boolean speaksTls(String host, int port) {
         SSLSocketFactory factory = (SSLSocketFactory) SSLSocketFactory.getDefault();
         try (Socket plain = connect(host, port);

@@ -39,23 +39,26 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * HTTP client for one node. Uses {@link HttpURLConnection}, because it starts faster than the JDK's
- * newer client.
+ * An HTTP client for one node. It uses {@link HttpURLConnection}, which starts faster than the
+ * JDK's newer client.
  */
 public final class NodeClient {
     private static final String CLIENT_CERTIFICATE =
-            "if it requires a certificate: --cert FILE, and --key FILE";
+            "if the node requires a client certificate, add --cert FILE and --key FILE";
     private static final int PAGE = 500;
     private static final int CONNECT_MILLIS = 3_000;
     private static final int READ_MILLIS = 30_000;
 
-    /** A change of thousands of configurations may wait for its turn, and then for a database. */
+    /**
+     * The read timeout for changes. It is long because a change of thousands of configurations may
+     * wait in a queue, and then for the database.
+     */
     private static final int CHANGE_MILLIS = 120_000;
 
     private static final String USUAL_CONTEXT = "/nacos";
     private static final String SERVER = "--server";
 
-    /** Command line option with the address, for messages. */
+    /** The name of the command line option that sets the address. Error messages mention it. */
     private final String option;
 
     private String base;
@@ -66,17 +69,20 @@ public final class NodeClient {
     private @Nullable SSLSocketFactory sockets;
 
     /**
-     * URL without context path, tried once when the default context path is unknown; then empty.
+     * The base URL without a context path. The client tries it once if the node answers 404 at the
+     * default context path. It is empty after the first response.
      */
     private String root = "";
 
-    /** Response of a node. */
+    /** The HTTP status and body that a node has returned. */
     public record Response(int status, String body) {
         public boolean isSuccess() {
             return status == HttpURLConnection.HTTP_OK;
         }
 
-        /** Returns whether this is the refusal of the APIs v2 and v3 for an unknown service. */
+        /**
+         * Returns whether this is the error that the v2 and v3 APIs return for an unknown service.
+         */
         public boolean isMissingService() {
             return status == HttpURLConnection.HTTP_BAD_REQUEST
                     && body.startsWith("{")
@@ -84,7 +90,7 @@ public final class NodeClient {
         }
     }
 
-    /** No node answers. */
+    /** Thrown when no node answers at the address. */
     public static final class UnreachableException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -97,7 +103,10 @@ public final class NodeClient {
         }
     }
 
-    /** A change was sent, and no answer has told whether it was made. */
+    /**
+     * Thrown when a change was sent but no answer arrived. The node may or may not have made the
+     * change.
+     */
     public static final class OutcomeUnknownException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -106,7 +115,7 @@ public final class NodeClient {
         }
     }
 
-    /** Client for a base URL: everything before {@code /v1}. */
+    /** Creates a client for a base URL, which is the part of the URL before {@code /v1}. */
     public NodeClient(String base) {
         this(SERVER, base);
     }
@@ -122,13 +131,16 @@ public final class NodeClient {
         return this;
     }
 
-    /** Passes on the first warning of the node that its data may be out of date. */
+    /**
+     * Sets a callback for the node's warning that its data may be out of date. Only the first
+     * warning is reported.
+     */
     public NodeClient withStaleWarning(Consumer<String> warning) {
         staleWarning = warning;
         return this;
     }
 
-    /** Uses these certificates over HTTPS. */
+    /** Sets the certificates to use for HTTPS. */
     public NodeClient withTls(Optional<ClientTls> other) {
         tls = other;
         return this;
@@ -142,8 +154,9 @@ public final class NodeClient {
     }
 
     /**
-     * Client for a node of this machine, whose address is from its data folder. Over HTTPS it
-     * accepts any certificate, as that of a node is rarely for this address.
+     * Creates a client for a node on this machine, whose address was read from its data folder.
+     * Over HTTPS the client accepts any certificate, because a node's certificate is rarely issued
+     * for its local address.
      */
     public static NodeClient forOwnNode(String base, ClientTls certificates) {
         NodeClient client = new NodeClient(base).withTls(Optional.of(certificates));
@@ -151,15 +164,16 @@ public final class NodeClient {
         return client;
     }
 
-    /** Client for the address in {@code --server}. */
+    /** Creates a client for the address given with {@code --server}. */
     public static NodeClient forAddress(String address) throws IOException {
         return forAddress(SERVER, address);
     }
 
     /**
-     * Client for an address from a user, with or without {@code http://} and a context path.
+     * Creates a client for an address that a user has typed. The scheme and the context path are
+     * optional.
      *
-     * @param option the command line option that has the address
+     * @param option the name of the command line option that gave the address
      */
     public static NodeClient forAddress(String option, String address) throws IOException {
         String whole = address.contains("://") ? address : "http://" + address;
@@ -209,9 +223,10 @@ public final class NodeClient {
     }
 
     /**
-     * Sends a change once; the JDK repeats other requests when their connection breaks.
+     * Sends a change and never retries it. The other methods let the JDK retry a request when its
+     * connection breaks.
      *
-     * @throws OutcomeUnknownException when the node was reached, but has not answered
+     * @throws OutcomeUnknownException if the node was reached but did not answer
      */
     public Response change(
             String method, String path, Map<String, String> query, String type, byte[] body)
@@ -249,9 +264,10 @@ public final class NodeClient {
     }
 
     /**
-     * Returns the elements {@code list} of all pages. Fails as {@link #object} does.
+     * Reads all pages of a search, and returns the elements of their array named {@code list}.
+     * Fails with the node's message if a response is an error.
      *
-     * @param search parameters of the search; may contain a {@code pageSize}
+     * @param search the parameters of the search, which may include {@code pageSize}
      */
     public List<JsonObject> pages(String path, Map<String, String> search, String list)
             throws IOException {
@@ -278,13 +294,18 @@ public final class NodeClient {
                         + response.status()
                         + ": "
                         + reason(response.body())
-                        + (isLoginMissing ? " (PHAROS_USER and PHAROS_PASSWORD log in)" : "")
+                        + (isLoginMissing
+                                ? " (to log in, set PHAROS_USER and PHAROS_PASSWORD)"
+                                : "")
                         + (reason(response.body()).matches("namespace \\S+ not found")
-                                ? " (pharos namespace list shows those that exist)"
+                                ? " (pharos namespace list shows the existing namespaces)"
                                 : ""));
     }
 
-    /** Returns the reason in an envelope of the APIs v2 and v3; any other body as it is. */
+    /**
+     * Extracts the error message from a v2 or v3 response envelope. Any other body is returned
+     * unchanged.
+     */
     private static String reason(String body) {
         if (!body.startsWith("{\"code\":")) {
             return body.strip();
@@ -301,7 +322,7 @@ public final class NodeClient {
                     .filter(data -> !data.isBlank() && !data.equals("false"))
                     .map(data -> isStandard ? data : message + ": " + data)
                     .orElse(message);
-        } catch (InvalidJsonException _) { // not from a node
+        } catch (InvalidJsonException _) { // The body comes from something other than a node.
             return body.strip();
         }
     }
@@ -349,7 +370,7 @@ public final class NodeClient {
         SSLSocketFactory made = sockets;
         if (made == null) {
             made = isOwnNode ? certificates.socketsToOwnNode() : certificates.sockets();
-            sockets = made; // the same for all requests, as it keeps their session
+            sockets = made; // All requests share one factory, so that they reuse the TLS session.
         }
         connection.setSSLSocketFactory(made);
         if (isOwnNode) {
@@ -381,8 +402,8 @@ public final class NodeClient {
     }
 
     /**
-     * Switches to the URL without context path when the node does not know the default one. Returns
-     * whether it did.
+     * Switches to the URL without a context path if the node answers 404 at the default context
+     * path. Returns whether the URL was switched.
      */
     private boolean isAtRoot(Response response) throws IOException {
         String other = root;
@@ -400,16 +421,16 @@ public final class NodeClient {
 
     private IOException silent(IOException e) {
         if (e instanceof SSLException) {
-            return new IOException("no agreement on TLS with " + base + ": " + refusal(e), e);
+            return new IOException("the TLS handshake failed with " + base + ": " + refusal(e), e);
         }
         String reason = e instanceof UnknownHostException ? "unknown host " : "";
         boolean isBroken = isBroken(e);
         String remedy = " (";
         if (isBroken && isEncrypted()) {
             // A node that refuses a client may close the connection before its alert is read.
-            remedy += CLIENT_CERTIFICATE + "; else ";
+            remedy += CLIENT_CERTIFICATE + "; otherwise ";
         } else if (isBroken && e instanceof SocketException) {
-            remedy += "it may need https://; ";
+            remedy += "the address may need https://; ";
         }
         return new UnreachableException(
                 "no node answers at "
@@ -418,13 +439,16 @@ public final class NodeClient {
                         + reason
                         + e.getMessage()
                         + remedy
-                        + "start it, or select another node with "
+                        + "start the node, or select another node with "
                         + option
                         + " HOST:PORT)",
                 e);
     }
 
-    /** Returns whether a connection was made, and then has ended or was not understood. */
+    /**
+     * Returns whether the failure happened after the connection was established, for example
+     * because it was closed or the answer was not understood.
+     */
     public static boolean isBroken(IOException failure) {
         return !(failure instanceof ConnectException
                 || failure instanceof NoRouteToHostException
@@ -444,17 +468,17 @@ public final class NodeClient {
                                         || one instanceof CertPathValidatorException);
     }
 
-    /** Returns why TLS has failed, and what helps. */
+    /** Returns the reason for a TLS failure, together with advice. */
     private static String refusal(IOException e) {
         String reason = String.valueOf(e.getMessage());
         String remedy;
         if (isUntrusted(e)) {
             reason = "its certificate is not trusted";
-            remedy = "expected: the certificates that have signed it, in --cacert FILE";
+            remedy = "give the certificate of its issuer with --cacert FILE";
         } else if (reason.contains("fatal alert")) {
             remedy = CLIENT_CERTIFICATE;
         } else if (reason.contains("plaintext") || reason.contains("unrecognized SSL message")) {
-            remedy = "without TLS: http://";
+            remedy = "if the node does not use TLS, use http://";
         } else {
             remedy = "expected: a certificate for this host name";
         }

@@ -19,18 +19,23 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Client for the API of operators: requests, protection, gray releases and delivery.
+ * A client for the operators' API, which covers change requests, protection, gray releases and
+ * delivery.
  *
- * @param selection options that select this node, for the commands that messages suggest
+ * @param selection the command line options that select this node, which are appended to suggested
+ *     commands
  */
 public record OpsClient(NodeClient node, String selection) {
     private static final String OPS = "/v3/admin/ops";
     private static final int PAGE = 500;
 
-    /** A node closes the connection of a much larger body, which would leave the outcome open. */
+    /**
+     * The maximum size of a request body. If the body is much larger, the node closes the
+     * connection, and the command cannot tell whether the change was made.
+     */
     private static final int BODY_BYTES_MAX = 12 << 20;
 
-    /** Returns a command for this node, to be copied. */
+    /** Returns a complete command line for this node, which the user can copy from a message. */
     public String command(String words) {
         return "pharos " + words + selection;
     }
@@ -47,31 +52,34 @@ public record OpsClient(NodeClient node, String selection) {
                         key.dataId()));
     }
 
-    /** Returns the data of an answer. */
+    /** Sends a GET request, and returns the {@code data} object of the answer. */
     public JsonObject read(String path, Map<String, String> query) throws IOException {
         return data(envelope(node.find(OPS + path, query)));
     }
 
-    /** Returns the data of an answer that is a list. */
+    /** Sends a GET request, and returns the {@code data} list of the answer. */
     public List<JsonObject> list(String path) throws IOException {
         return envelope(node.find(OPS + path, Map.of())).objects("data");
     }
 
     /**
-     * Returns the data of an answer that is a list; an empty list if the node is too old to have
-     * the endpoint.
+     * Works like {@link #list}, but returns an empty list if the node is too old to have the
+     * endpoint.
      */
     public List<JsonObject> listIfSupported(String path) throws IOException {
         NodeClient.Response response = node.find(OPS + path, Map.of());
         return isUnknownPath(response) ? List.of() : envelope(response).objects("data");
     }
 
-    /** Returns an answer that only the API of the console has, with its envelope. */
+    /**
+     * Sends a GET request to an endpoint that exists only in the console's API. Returns the whole
+     * answer, including its envelope.
+     */
     public JsonObject readConsole(String path, Map<String, String> query) throws IOException {
         return envelope(node.find("/v3/console/ops" + path, query));
     }
 
-    /** Returns the first items of a list of pages. */
+    /** Reads a paged list, and returns at most {@code limit} items. */
     public List<JsonObject> pages(String path, Map<String, String> search, int limit)
             throws IOException {
         List<JsonObject> all = new ArrayList<>();
@@ -88,7 +96,9 @@ public record OpsClient(NodeClient node, String selection) {
         }
     }
 
-    /** Returns a request with its changes and its discussion; empty if there is none. */
+    /**
+     * Returns a change request with its changes and its discussion, or empty if it does not exist.
+     */
     public Optional<JsonObject> findRequest(long id) throws IOException {
         NodeClient.Response response =
                 node.find(OPS + "/request", Map.of("id", String.valueOf(id)));
@@ -97,12 +107,15 @@ public record OpsClient(NodeClient node, String selection) {
                 : Optional.of(data(envelope(response)));
     }
 
-    /** As {@link #findRequest}, but fails if there is none. */
+    /** Works like {@link #findRequest}, but fails if the change request does not exist. */
     public JsonObject request(long id) throws IOException {
         return read("/request", Map.of("id", String.valueOf(id)));
     }
 
-    /** Takes a step of a request, and returns the request as it is then. */
+    /**
+     * Performs an action such as approve or publish on a change request, and returns the updated
+     * request.
+     */
     public JsonObject step(String method, String step, long id, Map<String, String> others)
             throws IOException {
         Map<String, String> form = new TreeMap<>(others);
@@ -111,9 +124,10 @@ public record OpsClient(NodeClient node, String selection) {
     }
 
     /**
-     * Sends a change, and returns the answer with its envelope.
+     * Sends a change, and returns the whole answer, including its envelope.
      *
-     * @param check the command that shows whether the change was made
+     * @param check the command to suggest if the outcome is unknown, which shows whether the change
+     *     was made
      */
     public JsonObject change(String method, String path, Map<String, String> form, String check)
             throws IOException {
@@ -137,7 +151,8 @@ public record OpsClient(NodeClient node, String selection) {
     }
 
     /**
-     * Fails if the user may not write directly. The node's own refusal would name another command.
+     * Fails if the user may not write directly to the namespace. The node would also refuse the
+     * write, but its message would suggest a different command.
      */
     public void requireUnprotected(Namespace namespace, String remedy) throws IOException {
         if (needsApproval(namespace)) {
@@ -151,8 +166,9 @@ public record OpsClient(NodeClient node, String selection) {
     }
 
     /**
-     * Creates a request for review. {@code force} has the parameters that accept contents which do
-     * not parse.
+     * Creates a change request for review.
+     *
+     * @param force the request parameters that allow syntax errors
      */
     public JsonObject propose(
             Namespace namespace, String note, List<Edit> edits, Map<String, String> force)
@@ -165,7 +181,10 @@ public record OpsClient(NodeClient node, String selection) {
                         edits));
     }
 
-    /** Publishes edits as one request; empty if they change nothing. */
+    /**
+     * Publishes the edits as one change request and returns it. The result is empty if the edits
+     * change nothing.
+     */
     public Optional<JsonObject> publish(
             Namespace namespace, String note, List<Edit> edits, Map<String, String> force)
             throws IOException {
@@ -174,7 +193,7 @@ public record OpsClient(NodeClient node, String selection) {
         return sendEdits("POST", query, Optional.of(note), edits).object("data");
     }
 
-    /** Adds edits to a request, or replaces some. */
+    /** Adds edits to a change request. They replace earlier edits of the same configurations. */
     public JsonObject revise(
             long id, Optional<String> note, List<Edit> edits, Map<String, String> force)
             throws IOException {
@@ -188,7 +207,7 @@ public record OpsClient(NodeClient node, String selection) {
         return all;
     }
 
-    /** Sends a zip, and returns the data of the answer. */
+    /** Uploads a zip file, and returns the {@code data} object of the answer. */
     public JsonObject upload(String path, Map<String, String> query, byte[] zip)
             throws IOException {
         String boundary = UUID.randomUUID().toString();
@@ -222,7 +241,7 @@ public record OpsClient(NodeClient node, String selection) {
                             + body.length
                             + " bytes (expected: at most "
                             + ChangePlanner.CHANGES_MAX
-                            + " changes and 12 MB at once); make them in parts");
+                            + " changes and 12 MB at once); split them into smaller batches");
         }
         return send(
                 method,
@@ -278,10 +297,13 @@ public record OpsClient(NodeClient node, String selection) {
     private JsonObject envelope(NodeClient.Response response) throws IOException {
         if (isUnknownPath(response)) {
             throw new IOException(
-                    node.base() + " is too old for this command, or is no Pharos (upgrade it)");
+                    node.base()
+                            + " is too old for this command, or is not a Pharos node (upgrade the"
+                            + " node, or check the address)");
         }
         JsonObject envelope = node.object(response);
-        if (envelope.integer("code", 0) != 0) { // an import refuses with the status 200
+        // A refused import is answered with the HTTP status 200.
+        if (envelope.integer("code", 0) != 0) {
             throw new IOException(envelope.text("message", ""));
         }
         return envelope;
@@ -295,11 +317,12 @@ public record OpsClient(NodeClient node, String selection) {
 
     private JsonObject data(JsonObject envelope) throws IOException {
         return envelope.object("data")
-                .orElseThrow(() -> new IOException(node.base() + " answers without data"));
+                .orElseThrow(() -> new IOException(node.base() + " sent an answer without data"));
     }
 
     /**
-     * Returns a page of the configurations with gray releases. A node of release 0.3.0 lists none.
+     * Returns one page of the configurations that have gray releases. The page is empty for a node
+     * of release 0.3.0, which cannot list them.
      */
     public List<JsonObject> grays(Map<String, String> query) throws IOException {
         NodeClient.Response response = node.find("/v1/cs/configs/grays", query);

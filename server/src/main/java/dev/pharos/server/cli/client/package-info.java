@@ -1,4 +1,4 @@
-/** HTTP client of the operators' command line. */
+/** The HTTP client that the commands use to call a node. */
 @NullMarked
 package dev.pharos.server.cli.client;
 

@@ -45,12 +45,12 @@ import picocli.CommandLine.Option;
             "  pharos config get app.yaml --group shop > app.yaml",
             "  pharos config list --group 'shop*'",
             "  pharos config history app.yaml --group shop",
-            "  pharos config diff app.yaml --group shop             the last change",
-            "  pharos config diff app.yaml app.yaml --group shop    what a put would change",
+            "  pharos config diff app.yaml --group shop             show the last change",
+            "  pharos config diff app.yaml app.yaml --group shop    compare with a file",
             "  pharos config put app.yaml app.yaml --check --wait",
             "  pharos config compare --from test --to prod",
-            "  pharos config pull configs --namespace prod          as files, for Git",
-            "  pharos config sync configs --apply                   and back"
+            "  pharos config pull configs --namespace prod          download as files",
+            "  pharos config sync configs --apply                   publish the files"
         })
 public final class ConfigCli {
     public static final String CONFIGS = "/v1/cs/configs";
@@ -60,7 +60,8 @@ public final class ConfigCli {
     private static final String LINES_A_PAGE = "2000";
 
     @Command(
-            description = "Print the content of a configuration; with --json also its metadata.",
+            description =
+                    "Print the content of a configuration. With --json, also print its metadata.",
             footer = {
                 "",
                 "Examples:",
@@ -85,7 +86,7 @@ public final class ConfigCli {
 
     @Command(
             description =
-                    "List configurations and their gray releases; * in a name matches any text.",
+                    "List configurations and their gray releases. A * in a name matches any text.",
             footer = {
                 "",
                 "Examples:",
@@ -127,7 +128,7 @@ public final class ConfigCli {
                     one.text("dataId", ""),
                     one.text("type", ""),
                     one.text("appName", ""),
-                    // Nodes of earlier versions send the content instead of its length.
+                    // Older nodes send the content instead of its length.
                     one.text("contentLength")
                             .orElseGet(() -> String.valueOf(one.text("content", "").length())),
                     grayNames.getOrDefault(
@@ -172,8 +173,8 @@ public final class ConfigCli {
             format.note(
                     "pharos: "
                             + dataId
-                            + " has no version for all clients, but the clients of a gray release"
-                            + " still get it. To stop that release: "
+                            + " has no published version, but the clients of a gray release still"
+                            + " get a content. To stop that release: "
                             + ops.command(stop + tag));
         }
     }

@@ -16,7 +16,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Command {@code config compare}: what is missing and what differs between two namespaces. */
+/**
+ * The command {@code config compare}, which lists the configurations that differ between two
+ * namespaces or exist in only one of them.
+ */
 @Command(
         name = "compare",
         description = {
@@ -33,7 +36,11 @@ final class ConfigCompareCli implements Callable<Integer> {
     @Mixin private NodeCommand command = new NodeCommand();
     @Mixin private NamespacePair namespaces = new NamespacePair();
 
-    @Option(names = "--diff", description = "Show the lines: - is in --to, + is in --from.")
+    @Option(
+            names = "--diff",
+            description =
+                    "Show the lines that differ. Lines marked - are from the --to namespace, and"
+                            + " lines marked + are from the --from namespace.")
     private boolean showsLines;
 
     @Override
@@ -59,7 +66,7 @@ final class ConfigCompareCli implements Callable<Integer> {
         command.line(pairs.size() + " different, " + (all.size() - pairs.size()) + " equal");
         if (pairs.stream().anyMatch(one -> one.has("source"))) {
             command.line(
-                    "to copy some: "
+                    "to copy configurations, run: "
                             + ops.command(
                                     "config promote --from "
                                             + Words.quoted(namespaces.from().id())

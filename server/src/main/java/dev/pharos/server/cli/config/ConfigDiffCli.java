@@ -29,9 +29,9 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Examples:",
-            "  pharos config diff app.yaml --group shop             the last change",
-            "  pharos config diff app.yaml --group shop --with 17   since that version",
-            "  pharos config diff app.yaml app.yaml --group shop    what a put would change"
+            "  pharos config diff app.yaml --group shop             show the last change",
+            "  pharos config diff app.yaml --group shop --with 17   compare with version 17",
+            "  pharos config diff app.yaml app.yaml --group shop    compare with a file"
         })
 final class ConfigDiffCli implements Callable<Integer> {
     @Mixin private NodeCommand command = new NodeCommand();
@@ -42,13 +42,14 @@ final class ConfigDiffCli implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "FILE",
-            description = "The file to compare with; - is stdin.")
+            description = "The file to compare with. Use - for standard input.")
     private Path file = Path.of("");
 
     @Option(
             names = "--with",
             paramLabel = "ID",
-            description = "The ID of a version, as config history prints it.")
+            description =
+                    "Compare with the version that has this ID. Run config history to see the IDs.")
     private Optional<String> version = Optional.empty();
 
     @Override
@@ -78,7 +79,8 @@ final class ConfigDiffCli implements Callable<Integer> {
             if (rows.isEmpty()) {
                 throw new IOException("there is no history of " + options);
             }
-            // The history row of the first publish holds the published content, not the one before.
+            // The history row of the first publication holds the published content. There was no
+            // content before it.
             if (rows.getFirst().text("opType", "").strip().equals("I")) {
                 return "";
             }

@@ -29,20 +29,25 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Command {@code config gray}: the steps of the gray release of one configuration. */
+/**
+ * The command {@code config gray}, which starts, shows, widens, promotes and stops the gray release
+ * of one configuration.
+ */
 @Command(
         name = "gray",
         description = {
-            "Give a content to some clients first; then widen, promote or stop that.",
-            "Without options, show the gray releases. In a protected namespace, use request gray."
+            "Release a new content to selected clients first (a gray release). Later you can add"
+                    + " more clients, publish the content for all clients, or stop the release.",
+            "Without options, this command shows the gray releases. In a protected namespace, use"
+                    + " request gray instead."
         },
         footer = {
             "",
             "Examples:",
             "  pharos config gray app.yaml new.yaml --address 10.0.0.5",
-            "  pharos config gray app.yaml --percent 25 --wait      the same content",
-            "  pharos config gray app.yaml                          show it",
-            "  pharos config gray app.yaml --promote                for all clients",
+            "  pharos config gray app.yaml --percent 25 --wait      change the clients",
+            "  pharos config gray app.yaml                          show the gray release",
+            "  pharos config gray app.yaml --promote                publish for all clients",
             "  pharos config gray app.yaml --stop"
         })
 final class ConfigGrayCli implements Callable<Integer> {
@@ -58,17 +63,21 @@ final class ConfigGrayCli implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "FILE",
-            description = "The new content; without it the gray release keeps its own.")
+            description =
+                    "The file with the new content. Without a file, the gray release keeps its"
+                            + " current content.")
     private Path file = Path.of("");
 
-    @Option(names = "--promote", description = "Publish it for all clients, and end it.")
+    @Option(
+            names = "--promote",
+            description = "Publish the gray content for all clients, and end the gray release.")
     private boolean promotes;
 
     @Option(
             names = "--force",
             description =
-                    "Accept a FILE that does not parse; promote although that undoes a later"
-                            + " publish.")
+                    "Accept a FILE that has syntax errors. With --promote: promote even if that"
+                            + " overwrites a content that was published later.")
     private boolean isForced;
 
     @Option(
@@ -82,16 +91,20 @@ final class ConfigGrayCli implements Callable<Integer> {
         Map<String, String> rule = gray.rule();
         boolean ends = promotes || gray.stops();
         if (promotes && (gray.stops() || !rule.isEmpty())) {
-            throw new IOException("--promote excludes --percent, --address and --stop");
+            throw new IOException(
+                    "--promote cannot be used together with --percent, --address or --stop");
         }
         if (hasFile() && rule.isEmpty()) {
             throw new IOException(
-                    "for which clients is " + file + "? (expected: --percent N or --address IP)");
+                    "no clients are selected for "
+                            + file
+                            + " (expected: --percent N or --address IP)");
         }
         if (tag.isPresent() && !ends) {
             throw new IOException("--tag needs --promote or --stop");
         }
-        waiting.requirePublication(ends || !rule.isEmpty(), "this only shows the gray releases");
+        waiting.requirePublication(
+                ends || !rule.isEmpty(), "this command only shows the gray releases");
         OpsClient ops = command.ops();
         Map<String, String> form = OpsClient.parameters(options.key());
         if (!ends && rule.isEmpty()) {
@@ -152,8 +165,8 @@ final class ConfigGrayCli implements Callable<Integer> {
         command.line("stopped the gray release of " + options);
         if (new StoredConfigs(ops).find(options.key()).isEmpty()) {
             command.note(
-                    "pharos: warning: the configuration has no content for all clients, so the"
-                            + " former gray clients now get no content");
+                    "pharos: warning: the configuration has no published version, so the former"
+                            + " gray clients now get no content");
         }
         new GrayWarnings(ops).of(options.key()).forEach(command::note);
     }
@@ -189,8 +202,8 @@ final class ConfigGrayCli implements Callable<Integer> {
         if (releases.isEmpty()) {
             command.line(
                     options
-                            + " has no gray release (FILE with --percent N or --address IP starts"
-                            + " one)");
+                            + " has no gray release (to start one, give a FILE and either --percent"
+                            + " N or --address IP)");
             return ExitCodes.NEGATIVE;
         }
         String published =

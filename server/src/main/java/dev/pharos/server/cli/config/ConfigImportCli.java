@@ -23,13 +23,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Command {@code config import}: shows what a zip would change, and makes that one change. */
+/**
+ * The command {@code config import}, which previews the import of a zip file and applies it as a
+ * single change.
+ */
 @Command(
         name = "import",
         description = {
-            "Import a zip that Pharos or Nacos has exported, as one change.",
-            "Without --apply or --request it only shows what would change, and exits with 1 if"
-                    + " anything would."
+            "Import a zip file that was exported from Pharos or Nacos. The whole import is a single"
+                    + " change.",
+            "Without --apply or --request, the command only shows the changes. It then exits with 1"
+                    + " if there are any."
         },
         footer = {
             "",
@@ -47,13 +51,18 @@ final class ConfigImportCli implements Callable<Integer> {
     @Parameters(paramLabel = "ZIP", description = "The exported file.")
     private Path file = Path.of("");
 
-    @Option(names = "--namespace", paramLabel = "ID", description = "Into this namespace (public).")
+    @Option(
+            names = "--namespace",
+            paramLabel = "ID",
+            description = "The namespace to import into (default: public).")
     private String namespaceId = "";
 
     @Option(
             names = "--policy",
             paramLabel = "WORD",
-            description = "If a configuration exists: abort (default), skip or overwrite.")
+            description =
+                    "What to do if a configuration already exists: abort (default), skip or"
+                            + " overwrite.")
     private String policy = "abort";
 
     @Override
@@ -63,7 +72,8 @@ final class ConfigImportCli implements Callable<Integer> {
             throw new IOException("--policy: " + policy + " (expected: abort, skip or overwrite)");
         }
         if (!Files.isRegularFile(file)) {
-            throw new IOException("there is no file " + file + " (for a folder: config sync)");
+            throw new IOException(
+                    "there is no file " + file + " (to import a folder, use config sync)");
         }
         if (Files.size(file) > ZIP_BYTES_MAX) {
             throw new IOException(file + " is too large (expected: at most 100 MB)");
@@ -89,8 +99,8 @@ final class ConfigImportCli implements Callable<Integer> {
                             + (count(preview, "stop") > 0
                                     ? "a configuration exists already (add --policy skip or"
                                             + " --policy overwrite)"
-                                    : "the zip has configurations that are refused (correct or"
-                                            + " remove them)"));
+                                    : "the node refuses some configurations in the zip file"
+                                            + " (correct or remove them)"));
         }
         boolean differs = count(preview, "create") + count(preview, "overwrite") > 0;
         if (!differs || apply.onlyShows()) {
@@ -120,7 +130,9 @@ final class ConfigImportCli implements Callable<Integer> {
             return ops.step("POST", "publish", id, Map.of("revision", "1"));
         } catch (IOException e) {
             throw new IOException(
-                    e.getMessage() + "; the import is saved: " + ops.command("request show " + id),
+                    e.getMessage()
+                            + "; the import is saved as a change request: "
+                            + ops.command("request show " + id),
                     e);
         }
     }

@@ -19,12 +19,16 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Command {@code config listeners}: who listens to a configuration, and who lacks its content. */
+/**
+ * The command {@code config listeners}, which lists the listeners of a configuration and shows
+ * which of them are not up to date.
+ */
 @Command(
         name = "listeners",
         description = {
-            "List the listeners of a configuration over all nodes, and name those that lag.",
-            "The exit code is 1 when some lag, or a node does not answer."
+            "List the listeners of a configuration on all nodes, and show which of them are not up"
+                    + " to date.",
+            "The exit code is 1 if a listener is not up to date, or if a node does not answer."
         },
         footer = {"", "Examples:", "  pharos config listeners app.yaml --group shop"})
 final class ConfigListenersCli implements Callable<Integer> {

@@ -27,10 +27,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "promote",
         description = {
-            "Copy configurations to another namespace, with type, description, app and tags. It"
-                    + " removes nothing.",
-            "Without --apply or --request it only shows what would change, and exits with 1 if"
-                    + " anything would."
+            "Copy configurations to another namespace, including their type, description, app and"
+                    + " tags. Nothing is removed.",
+            "Without --apply or --request, the command only shows the changes. It then exits with 1"
+                    + " if there are any."
         },
         footer = {
             "",
@@ -50,7 +50,11 @@ final class ConfigPromoteCli implements Callable<Integer> {
             description = "The configurations to copy.")
     private List<String> names = new ArrayList<>();
 
-    @Option(names = "--all", description = "All that are missing or differ.")
+    @Option(
+            names = "--all",
+            description =
+                    "Copy all configurations that are missing or different in the target"
+                            + " namespace.")
     private boolean takesAll;
 
     @Override
@@ -58,8 +62,8 @@ final class ConfigPromoteCli implements Callable<Integer> {
         apply.check();
         if (takesAll != names.isEmpty()) {
             throw new IOException(
-                    "which configurations? (expected: either data IDs or --all; config compare"
-                            + " lists them)");
+                    "choose the configurations to copy (expected: either data IDs or --all; config"
+                            + " compare lists the candidates)");
         }
         OpsClient ops = command.ops();
         List<JsonObject> sources =

@@ -29,34 +29,43 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "pull",
         description = {
-            "Write the configurations of a namespace as files DIR/GROUP/DATA_ID, such as for Git."
-                    + " DIR/.pharos remembers the namespace.",
-            "If a file has another content, nothing is written and the exit code is 1, unless"
-                    + " --overwrite is given."
+            "Save the configurations of a namespace as files named DIR/GROUP/DATA_ID, for example"
+                    + " to keep them in Git. The file DIR/.pharos records the namespace.",
+            "If an existing file differs from its configuration, nothing is written and the exit"
+                    + " code is 1. Use --overwrite to replace such files."
         },
         footer = {
             "",
             "Examples:",
             "  pharos config pull configs --namespace prod",
-            "  pharos config pull configs --overwrite --prune     exactly as on the node",
-            "  pharos config sync configs                         the way back"
+            "  pharos config pull configs --overwrite --prune     make an exact copy",
+            "  pharos config sync configs                         show your local changes"
         })
 final class ConfigPullCli implements Callable<Integer> {
     @Mixin private NodeCommand command = new NodeCommand();
 
-    @Parameters(paramLabel = "DIR", description = "The folder; it is created if need be.")
+    @Parameters(
+            paramLabel = "DIR",
+            description = "The target folder. It is created if it does not exist.")
     private Path root = Path.of("");
 
     @Option(
             names = "--namespace",
             paramLabel = "ID",
-            description = "Needed the first time; then DIR remembers it.")
+            description =
+                    "The namespace to pull. It is required for the first pull, and is then recorded"
+                            + " in DIR.")
     private Optional<String> namespace = Optional.empty();
 
-    @Option(names = "--overwrite", description = "Replace files that differ; local edits are lost.")
+    @Option(
+            names = "--overwrite",
+            description =
+                    "Replace files that differ from their configuration. Local edits are lost.")
     private boolean overwrites;
 
-    @Option(names = "--prune", description = "Delete files that have no configuration.")
+    @Option(
+            names = "--prune",
+            description = "Delete files that have no matching configuration in the namespace.")
     private boolean prunes;
 
     @Override
@@ -74,8 +83,8 @@ final class ConfigPullCli implements Callable<Integer> {
                             + Words.count(pull.stale().size(), "file")
                             + " in "
                             + root
-                            + ", which was never pulled (pull once without --prune, which names"
-                            + " them)");
+                            + ", which was never pulled (pull once without --prune to see these"
+                            + " files)");
         }
         boolean writes = overwrites || pull.different().isEmpty();
         if (writes) {
@@ -93,7 +102,7 @@ final class ConfigPullCli implements Callable<Integer> {
                             .toList();
             if (!secrets.isEmpty()) {
                 command.note(
-                        "pharos: warning: these files have secrets in clear, so keep them"
+                        "pharos: warning: these files contain secrets as plain text, so keep them"
                                 + " out of Git: "
                                 + ConfigKey.brief(secrets));
             }
@@ -112,8 +121,8 @@ final class ConfigPullCli implements Callable<Integer> {
                             + " equal");
             if (!prunes && !pull.stale().isEmpty()) {
                 command.line(
-                        "a sync would publish the files without a configuration; --prune deletes"
-                                + " them");
+                        "config sync would publish the files that have no configuration; to delete"
+                                + " them, pull with --prune");
             }
         } else {
             pull.different().forEach(file -> command.line("differs: " + file));

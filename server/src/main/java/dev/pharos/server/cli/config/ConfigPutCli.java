@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  pharos config put app.yaml app.yaml --group shop",
             "  pharos config put limits limits.txt --type json",
-            "  pharos config put limits old.txt --encoding GBK            published in UTF-8",
+            "  pharos config put limits old.txt --encoding GBK            convert to UTF-8",
             "  echo 'x: 1' | pharos config put app.yaml -",
             "  pharos config put app.yaml app.yaml --expect-md5 \"$md5\"    only if unchanged",
             "  pharos config put app.yaml app.yaml --new                  only if it is new",
@@ -48,8 +48,8 @@ import picocli.CommandLine.Parameters;
         })
 final class ConfigPutCli implements Callable<Integer> {
     /**
-     * Fields that stay as they are. The command also repeats their values, because older nodes
-     * ignore the parameter {@code keep}.
+     * The metadata fields that this command does not change. It names them in the parameter {@code
+     * keep}. It also sends their current values, because older nodes ignore that parameter.
      */
     private static final List<String> KEPT = List.of("desc", "use", "effect", "schema");
 
@@ -61,7 +61,7 @@ final class ConfigPutCli implements Callable<Integer> {
     @Parameters(
             index = "1",
             paramLabel = "FILE",
-            description = "The file with the content; - is stdin.")
+            description = "The file with the content. Use - for standard input.")
     private Path file = Path.of("");
 
     @Option(
@@ -69,8 +69,9 @@ final class ConfigPutCli implements Callable<Integer> {
             paramLabel = "TYPE",
             completionCandidates = Types.class,
             description = {
-                "One of ${COMPLETION-CANDIDATES}.",
-                "By default the type stays; that of a new configuration follows its extension."
+                "The type of the content: ${COMPLETION-CANDIDATES}.",
+                "By default, an existing configuration keeps its type, and a new configuration gets"
+                        + " the type that matches the extension of its data ID."
             })
     private Optional<String> type = Optional.empty();
 
@@ -86,15 +87,16 @@ final class ConfigPutCli implements Callable<Integer> {
     @Option(
             names = "--check",
             description =
-                    "Refuse YAML, JSON, XML or properties that do not parse; without it, warn.")
+                    "Refuse YAML, JSON, XML or properties that have syntax errors. Without this"
+                            + " option, the command only prints a warning.")
     private boolean isChecked;
 
     @Option(
             names = "--request",
             paramLabel = "NOTE",
             description =
-                    "Make a change request with this note, instead of publishing. The option"
-                            + " --force has an effect only together with this option.")
+                    "Create a change request with this note, instead of publishing. --force has an"
+                            + " effect only together with --request.")
     private Optional<String> request = Optional.empty();
 
     @Mixin private ForceOption force = new ForceOption();
@@ -154,7 +156,7 @@ final class ConfigPutCli implements Callable<Integer> {
         if (request.isPresent() && !force.accepts(options.key(), Optional.of(file))) {
             throw new IOException("no request was made: " + what + " (--force accepts it)");
         }
-        command.note("pharos: warning: " + what + " (--check refuses such a content)");
+        command.note("pharos: warning: " + what + " (add --check to refuse such contents)");
     }
 
     private int propose(OpsClient ops, String text, String note) throws IOException {
@@ -176,8 +178,7 @@ final class ConfigPutCli implements Callable<Integer> {
     /** Returns the condition as headers, so that the node checks it atomically with the publish. */
     private Map<String, String> expected() throws IOException {
         if (fresh && md5.isPresent()) {
-            throw new IOException(
-                    "--new and --expect-md5 exclude each other (expected: one of them)");
+            throw new IOException("--new and --expect-md5 cannot be used together");
         }
         return fresh
                 ? Map.of("If-None-Match", "*")
@@ -188,7 +189,7 @@ final class ConfigPutCli implements Callable<Integer> {
     private String conflict(NodeClient node) throws IOException {
         Optional<String> found = ConfigCli.find(node, options).flatMap(one -> one.text("md5"));
         if (fresh) {
-            return "not published: " + options + " exists already (without --new it is replaced)";
+            return "not published: " + options + " exists already (leave out --new to replace it)";
         }
         String expected = md5.orElse("");
         if (found.isEmpty()) {
@@ -200,7 +201,7 @@ final class ConfigPutCli implements Callable<Integer> {
                 + found.get()
                 + " (expected: "
                 + expected
-                + "); it has changed meanwhile: review it, then put again";
+                + "); the configuration has changed, so review it before you publish again";
     }
 
     private String absent(String expected) {
@@ -208,10 +209,10 @@ final class ConfigPutCli implements Callable<Integer> {
                 + options
                 + ", so no content has the md5 "
                 + expected
-                + " (without --expect-md5 it is created)";
+                + " (leave out --expect-md5 to create the configuration)";
     }
 
-    /** Completion candidates of {@code --type}. */
+    /** The values that tab completion offers for {@code --type}. */
     static final class Types extends ArrayList<String> {
         private static final long serialVersionUID = 1;
 

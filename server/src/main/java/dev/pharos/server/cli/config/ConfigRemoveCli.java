@@ -24,10 +24,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Command {@code config remove}: removes a configuration with a request, which can be undone. */
+/**
+ * The command {@code config remove}. It removes a configuration through a change request, so that
+ * the removal can be rolled back.
+ */
 @Command(
         name = "remove",
-        description = "Remove a configuration; request rollback brings it back.",
+        description = "Remove a configuration. You can undo the removal with request rollback.",
         footer = {
             "",
             "Examples:",
@@ -42,7 +45,9 @@ final class ConfigRemoveCli implements Callable<Integer> {
     @Option(
             names = "--request",
             paramLabel = "NOTE",
-            description = "Make a change request with this note, instead of removing.")
+            description =
+                    "Create a change request with this note, instead of removing the configuration"
+                            + " now.")
     private Optional<String> request = Optional.empty();
 
     @Override
@@ -65,7 +70,12 @@ final class ConfigRemoveCli implements Callable<Integer> {
             ops.requireUnprotected(key.namespace(), "add --request NOTE");
             made =
                     ops.publish(key.namespace(), "Remove " + Words.name(key), edits, Map.of())
-                            .orElseThrow(() -> new IOException(options + " was removed meanwhile"));
+                            .orElseThrow(
+                                    () ->
+                                            new IOException(
+                                                    options
+                                                            + " has just been removed by somebody"
+                                                            + " else"));
         }
         new RequestText(ops, made)
                 .outcome(request.isPresent() ? "created" : "removed " + options + " with")

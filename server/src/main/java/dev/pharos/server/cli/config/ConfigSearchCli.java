@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "search",
         description = {
-            "Find a text or a dotted key in all configurations that you may read, ignoring case.",
+            "Search all configurations that you may read for a text, or for a key such as"
+                    + " server.port. The search ignores case.",
             "The exit code is 1 when nothing is found."
         },
         footer = {
@@ -33,19 +34,22 @@ import picocli.CommandLine.Parameters;
 final class ConfigSearchCli implements Callable<Integer> {
     @Mixin private NodeCommand command = new NodeCommand();
 
-    @Parameters(paramLabel = "TEXT", description = "What to find in contents and data IDs.")
+    @Parameters(paramLabel = "TEXT", description = "The text to find in contents and data IDs.")
     private String text = "";
 
-    @Option(names = "--namespace", paramLabel = "ID", description = "Only in this namespace.")
+    @Option(names = "--namespace", paramLabel = "ID", description = "Search only this namespace.")
     private Optional<String> namespace = Optional.empty();
 
-    @Option(names = "--limit", paramLabel = "N", description = "Show so many configurations (100).")
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            description = "The maximum number of configurations to show (default: 100).")
     private int limit = 100;
 
     @Override
     public Integer call() throws IOException {
         if (limit < 1 || limit == Integer.MAX_VALUE) {
-            throw new IOException("--limit: " + limit + " (expected: a number from 1)");
+            throw new IOException("--limit: " + limit + " (expected: a positive number)");
         }
         Map<String, String> search = new TreeMap<>(Map.of("text", text));
         namespace.ifPresent(id -> search.put("namespaceId", Namespace.of(id).id()));
@@ -55,7 +59,7 @@ final class ConfigSearchCli implements Callable<Integer> {
             String name = hit.text("namespaceId", "") + "/" + Words.name(hit);
             List<JsonObject> lines = hit.objects("lines");
             if (lines.isEmpty()) {
-                command.line(name + ": in its data ID");
+                command.line(name + ": found in the data ID");
             }
             lines.forEach(
                     line ->
@@ -75,10 +79,10 @@ final class ConfigSearchCli implements Callable<Integer> {
                         json.objects("configs", hits, JsonWriter::members)
                                 .flag("hasMore", found.size() > limit));
         if (found.size() > limit) {
-            command.note("more configurations have it (--limit N shows more than " + limit + ")");
+            command.note("more configurations match (--limit N shows more than " + limit + ")");
         }
         if (hits.isEmpty()) {
-            command.note("pharos: no configuration that you may read has " + text);
+            command.note("pharos: no configuration that you may read contains " + text);
         }
         return hits.isEmpty() ? ExitCodes.NEGATIVE : 0;
     }

@@ -33,25 +33,30 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Command {@code config sync}: compares a folder with a namespace, and publishes what differs. */
+/**
+ * The command {@code config sync}, which compares a folder with a namespace and publishes the
+ * differences.
+ */
 @Command(
         name = "sync",
         description = {
-            "Show how the files DIR/GROUP/DATA_ID differ from a namespace; with --apply, publish"
-                    + " them as one change that can be rolled back.",
-            "Types, descriptions, apps and tags stay, and so do line endings. Hidden files, backups"
-                    + " of editors and files directly in DIR are left out."
+            "Show how the files DIR/GROUP/DATA_ID differ from a namespace. With --apply, publish"
+                    + " the differences as one change that can be rolled back.",
+            "Existing configurations keep their types, descriptions, apps, tags and line endings."
+                    + " The command ignores hidden files, editor backup files, and files that are"
+                    + " directly in DIR."
         },
         footer = {
             "",
             "Examples:",
-            "  pharos config pull configs --namespace prod     once, to begin",
+            "  pharos config pull configs --namespace prod     create the folder once",
             "  pharos config sync configs                      show the differences",
             "  pharos config sync configs --apply --prune --wait --note \"$COMMIT\"",
             "  pharos config sync configs --request 'New pool'",
             "",
-            "Exit codes: 0 nothing to change, or done; 1 differences without --apply, or",
-            "listeners lag; 2 failure, such as a file that does not parse; 3 no node."
+            "Exit codes: 0 no differences, or done; 1 differences found without --apply, or",
+            "listeners not up to date; 2 failure, such as a file with a syntax error;",
+            "3 the node does not answer."
         })
 final class ConfigSyncCli implements Callable<Integer> {
     private static final int NAMED_MAX = 10;
@@ -60,13 +65,17 @@ final class ConfigSyncCli implements Callable<Integer> {
     @Mixin private ContentFile content = new ContentFile();
     @Mixin private ApplyOptions apply = new ApplyOptions();
 
-    @Parameters(paramLabel = "DIR", description = "The folder, with a folder for each group.")
+    @Parameters(
+            paramLabel = "DIR",
+            description = "The folder, which contains one subfolder for each group.")
     private Path root = Path.of("");
 
     @Option(
             names = "--namespace",
             paramLabel = "ID",
-            description = "By default the one that DIR was pulled from.")
+            description =
+                    "The namespace to compare with (default: the namespace that DIR was pulled"
+                            + " from).")
     private Optional<String> namespace = Optional.empty();
 
     @Option(names = "--prune", description = "Also remove configurations that have no file.")
@@ -76,20 +85,23 @@ final class ConfigSyncCli implements Callable<Integer> {
             names = "--max-removals",
             paramLabel = "N",
             description =
-                    "Let --prune remove up to so many. By default: half of the namespace that DIR"
-                            + " was pulled from, and nothing in another.")
+                    "The maximum number of configurations that --prune may remove. The default is"
+                            + " half of the namespace if DIR was pulled from that namespace, and 0"
+                            + " otherwise.")
     private Optional<Integer> removalsMax = Optional.empty();
 
     @Option(
             names = "--brief",
-            description = "Name what differs, but show no contents, which may be secret.")
+            description =
+                    "List the configurations that differ, but do not show their contents, which may"
+                            + " be secret.")
     private boolean isBrief;
 
     @Override
     public Integer call() throws IOException {
         apply.check();
         if (!Files.exists(root)) {
-            throw new IOException("there is no folder " + root + " (config pull makes one)");
+            throw new IOException("there is no folder " + root + " (config pull creates it)");
         }
         ConfigFolder folder = ConfigFolder.scan(root, namespace);
         OpsClient ops = command.ops();
@@ -140,8 +152,9 @@ final class ConfigSyncCli implements Callable<Integer> {
     }
 
     /**
-     * Names the gray releases that make clients differ from the folder. A publication names the
-     * gray releases of its own changes afterwards.
+     * Warns about gray releases whose clients get a content that differs from the folder. With
+     * {@code --apply}, the changed configurations are skipped here, because their warnings are
+     * printed after the publication.
      */
     private void showGrays(GrayWarnings grays, Namespace namespace, SyncPlan plan) {
         Set<ConfigKey> removed = new HashSet<>();
@@ -198,7 +211,8 @@ final class ConfigSyncCli implements Callable<Integer> {
         return doubt.map(
                 reason ->
                         reason
-                                + " (check DIR and --namespace; if it is meant, add --max-removals "
+                                + " (check DIR and --namespace; if this is intended, add"
+                                + " --max-removals "
                                 + removals
                                 + ")");
     }
@@ -213,10 +227,10 @@ final class ConfigSyncCli implements Callable<Integer> {
         plan.withoutFile().forEach(key -> command.line("no file: " + Words.name(key)));
         if (!plan.withoutFile().isEmpty()) {
             command.line(
-                    "configurations without a file stay: --prune removes them, config pull fetches"
-                            + " them");
+                    "configurations that have no file are kept: use --prune to remove them, or"
+                            + " config pull to download them");
         }
-        noteSome("line endings and byte-order marks are not taken from: ", plan.adapted());
+        noteSome("line endings and byte-order marks are ignored in: ", plan.adapted());
         String pair = root + " and the namespace " + folder.namespace().id();
         if (!plan.differences().isEmpty()) {
             command.line(

@@ -15,23 +15,29 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Options that name two namespaces, and the differences between those. */
+/**
+ * The options that select a source and a target namespace. This class also compares the two
+ * namespaces.
+ */
 final class NamespacePair {
     @Option(
             names = "--from",
             required = true,
             paramLabel = "ID",
-            description = "The namespace with the newer state, such as test.")
+            description = "The source namespace, such as test.")
     private String from = "";
 
     @Option(
             names = "--to",
             required = true,
             paramLabel = "ID",
-            description = "The namespace that would get it, such as prod.")
+            description = "The target namespace, such as prod.")
     private String to = "";
 
-    @Option(names = "--group", paramLabel = "NAME", description = "Only this group.")
+    @Option(
+            names = "--group",
+            paramLabel = "NAME",
+            description = "Include only the configurations of this group.")
     private Optional<String> group = Optional.empty();
 
     Namespace from() {
@@ -42,7 +48,10 @@ final class NamespacePair {
         return Namespace.of(to);
     }
 
-    /** Returns the configurations of both, each with its {@code state}. */
+    /**
+     * Returns the configurations of both namespaces. The member {@code state} of each item says how
+     * the two sides differ.
+     */
     List<JsonObject> compare(OpsClient ops) throws IOException {
         if (from.isBlank() || to.isBlank()) {
             throw new IOException("--from or --to is empty (expected: an ID, such as public)");
@@ -55,7 +64,7 @@ final class NamespacePair {
                         to().id(),
                         "groupName",
                         group.orElse(""));
-        // The node also finds groups that only contain the name.
+        // The node matches any group that contains the name, so this keeps only exact matches.
         List<JsonObject> pairs =
                 ops.pages("/config/compare", search, Integer.MAX_VALUE).stream()
                         .filter(one -> group.isEmpty() || group.equals(one.text("groupName")))
@@ -75,7 +84,7 @@ final class NamespacePair {
         };
     }
 
-    /** Returns what would change in the target if it got the configuration of the source. */
+    /** Returns the diff that copying the source configuration would apply to the target. */
     List<String> diff(OpsClient ops, JsonObject pair) throws IOException {
         List<String> lines = new ArrayList<>();
         pair.object("source")

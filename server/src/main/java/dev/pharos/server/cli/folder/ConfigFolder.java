@@ -19,8 +19,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The files {@code GROUP/DATA_ID} of a folder. Links are never followed: one from a repository
- * could make a pull write anywhere, and a sync publish any file of this machine.
+ * A local folder that holds configurations as files named {@code GROUP/DATA_ID}.
+ *
+ * <p>Symbolic links are never followed. Otherwise a link in a Git repository could make a pull
+ * write to any path, or make a sync publish any file on this machine.
  */
 public final class ConfigFolder {
     private static final int FILE_BYTES_MAX = 100 << 20;
@@ -40,12 +42,13 @@ public final class ConfigFolder {
     }
 
     /**
-     * Lists a folder; one that does not exist is empty.
+     * Lists the files of a folder. A folder that does not exist counts as empty.
      *
-     * @param named the namespace of its files; by default the one that the folder remembers
+     * @param named the namespace of the files, or empty to use the namespace that is recorded in
+     *     the folder
      */
     public static ConfigFolder scan(Path root, Optional<String> named) throws IOException {
-        // An unset variable of a script must not mean this folder, or the public namespace.
+        // An unset variable in a script must not select the current folder or the public namespace.
         if (root.toString().isEmpty() || named.filter(String::isBlank).isPresent()) {
             throw new IOException(
                     "DIR or --namespace is empty (expected: a name, such as . or public)");
@@ -54,19 +57,14 @@ public final class ConfigFolder {
             throw new IOException(root + " is a file (expected: a folder)");
         }
         FolderIndex index = FolderIndex.read(root);
-        Namespace namespace =
-                named.map(Namespace::of)
-                        .or(index::namespace)
-                        .orElseThrow(
-                                () ->
-                                        new IOException(
-                                                "which namespace? "
-                                                        + root
-                                                        + " has no file "
-                                                        + FolderIndex.FILE
-                                                        + " that names it (add --namespace ID, such"
-                                                        + " as public)"));
-        ConfigFolder folder = new ConfigFolder(root, index, namespace);
+        Optional<Namespace> namespace = named.map(Namespace::of).or(index::namespace);
+        if (namespace.isEmpty()) {
+            throw new IOException(
+                    root
+                            + " has no file .pharos that names its namespace (add --namespace ID,"
+                            + " such as public)");
+        }
+        ConfigFolder folder = new ConfigFolder(root, index, namespace.get());
         if (Files.exists(root)) {
             for (Path entry : list(root)) {
                 folder.scanTop(entry);
@@ -91,17 +89,17 @@ public final class ConfigFolder {
         return files;
     }
 
-    /** Returns the files that are no configurations, relative to the folder. */
+    /** Returns the ignored files, such as hidden files, with paths relative to the folder. */
     public List<String> leftOut() {
         return leftOut;
     }
 
-    /** Returns what may be meant as a configuration, but cannot be one. */
+    /** Returns one message for each file that cannot be used as a configuration. */
     public List<String> problems() {
         return problems;
     }
 
-    /** Returns the folders of the groups. */
+    /** Returns the subfolder of each group, by group name. */
     Map<String, Path> groups() {
         return groups;
     }
@@ -125,7 +123,10 @@ public final class ConfigFolder {
         }
     }
 
-    /** The JDK's message for a missing permission is only the name of the file. */
+    /**
+     * Returns an exception that names the file and the reason. The JDK's own message for a missing
+     * permission contains only the file name.
+     */
     static IOException failure(String verb, FileSystemException e) {
         String reason =
                 e instanceof AccessDeniedException
@@ -171,10 +172,13 @@ public final class ConfigFolder {
             problems.add(
                     file + " is a link or a special file, and is not followed (expected: a file)");
         } else if (invalid.isPresent()) {
-            problems.add(file + " has no valid name: " + invalid.get().message());
+            problems.add(file + " has an invalid name: " + invalid.get().message());
         } else if (files.putIfAbsent(key, file) != null) {
             problems.add(
-                    file + " and " + files.get(key) + " are the same configuration (remove one)");
+                    file
+                            + " and "
+                            + files.get(key)
+                            + " stand for the same configuration (remove one of them)");
         }
     }
 }

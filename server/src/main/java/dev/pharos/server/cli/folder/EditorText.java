@@ -2,18 +2,21 @@ package dev.pharos.server.cli.folder;
 
 import dev.pharos.server.text.TextEncoding;
 
-/** Takes back what editors and Git do to a file unasked: a byte-order mark, and line endings. */
+/**
+ * Ignores or reverts the changes that editors and Git make to a file automatically: the byte-order
+ * mark and the line endings.
+ */
 final class EditorText {
     private static final String MARK = "\uFEFF";
 
     private EditorText() {}
 
-    /** Returns whether two texts differ in nothing else. */
+    /** Returns whether two texts are equal apart from their byte-order marks and line endings. */
     static boolean isSame(String one, String other) {
         return plain(one).equals(plain(other));
     }
 
-    /** Returns a text with the mark and the line endings of the content that it replaces. */
+    /** Converts the text so that it has the same byte-order mark and line endings as the model. */
     static String like(String model, String text) {
         String plain = plain(text);
         boolean hasCrlf = model.contains("\r\n") && !model.replace("\r\n", "").contains("\n");

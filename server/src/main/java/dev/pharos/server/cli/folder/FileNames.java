@@ -14,12 +14,17 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Names of files and folders for data IDs and groups, valid on Linux, macOS and Windows. The marks
- * that they use cannot be in a data ID or group: {@code %3A} is an escaped character, {@code +2}
- * tells names apart that differ only in case, and {@code @} ends a shortened name.
+ * Converts data IDs and groups to file names that are valid on Linux, macOS and Windows.
+ *
+ * <p>It uses three markers that cannot occur in a data ID or group. {@code %3A} is an escaped
+ * character. {@code +2} distinguishes names that differ only in case. {@code @} separates a
+ * shortened name from its hash.
  */
 final class FileNames {
-    /** Most file systems allow 255; a number may be added. */
+    /**
+     * The maximum length of a file name in bytes. Most file systems allow 255, and the rest is
+     * reserved for a suffix such as {@code +2}.
+     */
     private static final int BYTES_MAX = 240;
 
     private static final int SHORTENED_CHARACTERS = 40;
@@ -27,7 +32,7 @@ final class FileNames {
     private static final Pattern DEVICE =
             Pattern.compile("(?i)(con|prn|aux|nul|com\\d|lpt\\d)(\\..*)?");
 
-    /** Hidden files, and what editors, merges and file managers leave behind. */
+    /** Matches hidden files, and the temporary files of editors, merge tools and file managers. */
     private static final Pattern IGNORED =
             Pattern.compile(
                     "(?is)\\..*|.*~|#.*#|.*\\.(bak|orig|rej|swp|swo|tmp)"
@@ -44,9 +49,10 @@ final class FileNames {
     }
 
     /**
-     * Returns the file for a name.
+     * Returns an unused file name for a data ID or group.
      *
-     * @param taken the files beside it, {@link #folded}; the new one is added
+     * @param taken the {@link #folded} names of the files in the same folder, to which this method
+     *     adds the new name
      */
     static String fileOf(String name, Set<String> taken) {
         String plain = escaped(name);
@@ -65,9 +71,12 @@ final class FileNames {
         return file;
     }
 
-    /** Returns the name that a file stands for; it is not valid for a foreign file. */
+    /**
+     * Returns the data ID or group that a file name stands for. The result may be invalid if the
+     * file was not created by a pull.
+     */
     static String nameOf(String file) {
-        // macOS may list accented letters in two parts.
+        // On macOS, an accented letter may be listed as a letter and a separate accent.
         String composed =
                 Normalizer.normalize(file, Normalizer.Form.NFC)
                         .replaceFirst("\\+\\d+(?=(\\.[^.]*)?$)", "");
@@ -78,7 +87,10 @@ final class FileNames {
         }
     }
 
-    /** Returns what is equal for files that some file system takes for the same. */
+    /**
+     * Normalizes the case and the Unicode form of a file name. Two names have the same result if
+     * some file system treats them as the same file.
+     */
     static String folded(String file) {
         return Normalizer.normalize(file, Normalizer.Form.NFKD)
                 .toLowerCase(Locale.ROOT)
@@ -112,7 +124,10 @@ final class FileNames {
         return file.toString();
     }
 
-    /** Returns whether the locale of this process has the letters of a name. */
+    /**
+     * Returns whether this process can use the non-ASCII letters of a name in a path. That depends
+     * on its locale.
+     */
     private static boolean isWritable(String name) {
         try {
             Path _ = Path.of(name.replaceAll("\\p{ASCII}", "a"));

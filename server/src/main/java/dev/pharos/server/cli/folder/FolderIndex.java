@@ -18,11 +18,12 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 
 /**
- * What a folder remembers beside the contents: its namespace, and the little that names of files
- * cannot tell. It has no checksums, so that editing a configuration changes one file only.
+ * The metadata of a pulled folder: its namespace, and the few facts that file names cannot express,
+ * such as an unusual type. It contains no checksums, so that editing a configuration changes only
+ * one file.
  */
 public final class FolderIndex {
-    /** Name of its file, at the top of the folder. */
+    /** The name of the index file, which is directly in the pulled folder. */
     public static final String FILE = ".pharos";
 
     private static final String VERSION = "1";
@@ -31,7 +32,7 @@ public final class FolderIndex {
 
     private FolderIndex() {}
 
-    /** Begins the index of a namespace. */
+    /** Creates an index that records only the namespace. */
     static FolderIndex of(Namespace namespace) {
         FolderIndex index = new FolderIndex();
         index.entries.setProperty("format", VERSION);
@@ -39,7 +40,7 @@ public final class FolderIndex {
         return index;
     }
 
-    /** Reads the index of a folder; it is empty if there is none. */
+    /** Reads the index of a folder. Returns an empty index if the folder has no index file. */
     static FolderIndex read(Path folder) throws IOException {
         Path file = folder.resolve(FILE);
         FolderIndex index = new FolderIndex();
@@ -57,10 +58,11 @@ public final class FolderIndex {
             throw new IOException(file + " cannot be read: " + e.getMessage(), e);
         }
         if (index.entries.containsKey("<<<<<<<")) {
-            throw new IOException(file + " has the marks of a merge conflict (resolve it)");
+            throw new IOException(file + " contains merge conflict markers (resolve the conflict)");
         }
         if (!index.entries.getProperty("format", VERSION).strip().equals(VERSION)) {
-            throw new IOException(file + " is from a later version of pharos (upgrade it)");
+            throw new IOException(
+                    file + " was written by a later version of pharos (upgrade pharos)");
         }
         return index;
     }
@@ -69,7 +71,7 @@ public final class FolderIndex {
         return entry("namespace").map(Namespace::of);
     }
 
-    /** Returns the type for a configuration that a namespace does not have yet. */
+    /** Returns the type to give a configuration that does not exist in the namespace yet. */
     String typeOfNew(ConfigKey key) {
         return entry("type/" + Words.name(key))
                 .or(() -> ConfigTypes.ofName(key.dataId()))
@@ -86,7 +88,10 @@ public final class FolderIndex {
                 .orElseGet(() -> FileNames.nameOf(file));
     }
 
-    /** Records a configuration. The key of an encrypted one is no thing to keep in Git. */
+    /**
+     * Records a configuration. For an encrypted configuration only a flag is recorded, because its
+     * key must not be stored in Git.
+     */
     void add(ConfigKey key, String type, boolean isEncrypted, Path file) {
         if (!type.equals(ConfigTypes.ofName(key.dataId()).orElse("text"))) {
             entries.setProperty("type/" + Words.name(key), type);
@@ -98,7 +103,7 @@ public final class FolderIndex {
         addName(file.getName(file.getNameCount() - 1).toString(), key.dataId());
     }
 
-    /** Returns the content of its file: sorted, and without the time of writing. */
+    /** Returns the text of the index file. The entries are sorted, and there is no timestamp. */
     String text() throws IOException {
         StringWriter text = new StringWriter();
         entries.store(text, null);

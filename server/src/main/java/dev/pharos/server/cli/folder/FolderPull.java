@@ -31,7 +31,7 @@ public final class FolderPull {
     private final SortedMap<ConfigKey, Path> different = new TreeMap<>();
     private final SortedMap<ConfigKey, Path> stale = new TreeMap<>();
 
-    /** Names in each folder, folded. */
+    /** The file names that are in use in each folder, normalized by {@link FileNames#folded}. */
     private final Map<Path, Set<String>> taken = new HashMap<>();
 
     private FolderPull(ConfigFolder folder, SortedMap<ConfigKey, ConfigContent> stored) {
@@ -39,7 +39,7 @@ public final class FolderPull {
         this.stored = stored;
     }
 
-    /** Finds what is to be written, and writes nothing. */
+    /** Determines which files must be written. It does not write anything yet. */
     public static FolderPull plan(ConfigFolder folder, SortedMap<ConfigKey, ConfigContent> stored)
             throws IOException {
         FolderPull pull = new FolderPull(folder, stored);
@@ -68,17 +68,17 @@ public final class FolderPull {
         return List.copyOf(missing.values());
     }
 
-    /** Returns the files that have another content than their configuration. */
+    /** Returns the files whose content differs from their configuration. */
     public List<Path> different() {
         return List.copyOf(different.values());
     }
 
-    /** Returns the files without a configuration. */
+    /** Returns the files that have no matching configuration. */
     public List<Path> stale() {
         return List.copyOf(stale.values());
     }
 
-    /** Writes the missing and the different files, and the index. */
+    /** Writes the index, creates the missing files, and overwrites the files that differ. */
     public void write(boolean removesStale, Progress progress) throws IOException {
         SortedMap<ConfigKey, Path> written = new TreeMap<>(missing);
         written.putAll(different);
@@ -89,7 +89,8 @@ public final class FolderPull {
                     Files.delete(file);
                 }
             }
-            // First, because it has the names of shortened files if the rest is interrupted.
+            // The index is written first. If the pull is interrupted, the full names of the
+            // shortened files are then already recorded.
             replace(folder.root().resolve(FolderIndex.FILE), index(removesStale).text());
             progress.of("writing " + folder.root());
             int done = 0;
@@ -129,7 +130,10 @@ public final class FolderPull {
         return index;
     }
 
-    /** Returns a path for a name that no file in a folder has, in any case. */
+    /**
+     * Returns a path for a data ID or group that does not collide with an existing file, even if
+     * case is ignored.
+     */
     private Path free(Path parent, String name) throws IOException {
         Set<String> names = taken.get(parent);
         if (names == null) {
@@ -149,7 +153,8 @@ public final class FolderPull {
     }
 
     /**
-     * Renames a new file, so that no half of one is ever synced, and no link is written through.
+     * Writes a temporary file and renames it. So a sync never sees a half-written file, and the
+     * write never follows a symbolic link.
      */
     private static void replace(Path file, String text) throws IOException {
         AtomicFile.replace(

@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What would make a namespace equal to a folder, and what stands in the way. */
+/**
+ * The changes that would make a namespace equal to a folder, and the problems that prevent
+ * publishing them.
+ */
 public final class SyncPlan {
     private final ConfigFolder folder;
     private final SortedMap<ConfigKey, ConfigContent> stored;
@@ -35,7 +38,7 @@ public final class SyncPlan {
     }
 
     /**
-     * One configuration that is to change.
+     * A planned change of one configuration.
      *
      * @param kind {@code new}, {@code changed} or {@code removed}
      */
@@ -46,7 +49,10 @@ public final class SyncPlan {
         this.stored = stored;
     }
 
-    /** Compares the files with the configurations. It goes on after a problem, to name them all. */
+    /**
+     * Compares the files with the configurations. It continues after a problem, so that all
+     * problems can be reported at once.
+     */
     public static SyncPlan of(
             ConfigFolder folder,
             SortedMap<ConfigKey, ConfigContent> stored,
@@ -88,27 +94,33 @@ public final class SyncPlan {
         return differences;
     }
 
-    /** Returns the configurations that have no file, and stay. */
+    /** Returns the configurations that have no file and will not be removed. */
     public List<ConfigKey> withoutFile() {
         return withoutFile;
     }
 
-    /** Returns why files cannot be published. */
+    /** Returns one message for each file that cannot be published. */
     public List<String> problems() {
         return problems;
     }
 
-    /** Returns where new contents do not parse, each as {@code FILE:LINE:COLUMN: reason}. */
+    /** Returns the syntax errors in the new contents, each as {@code FILE:LINE:COLUMN: reason}. */
     public SortedMap<ConfigKey, String> unparsed() {
         return unparsed;
     }
 
-    /** Returns where contents do not parse that are published already; they stop nothing. */
+    /**
+     * Returns the syntax errors in contents that are already published. These errors do not prevent
+     * the sync.
+     */
     public List<String> warnings() {
         return warnings;
     }
 
-    /** Returns the files whose line endings or byte-order mark do not count. */
+    /**
+     * Returns the files whose line endings or byte-order mark were replaced to match the stored
+     * configuration.
+     */
     public List<String> adapted() {
         return adapted;
     }
@@ -117,7 +129,10 @@ public final class SyncPlan {
         return differences.stream().filter(one -> one.kind().equals(kind)).count();
     }
 
-    /** Returns why the removals look like those of a mistyped folder or namespace. */
+    /**
+     * Returns a warning if the removals suggest that the user has mistyped the folder or the
+     * namespace.
+     */
     public Optional<String> doubtAboutRemovals() {
         long removals = count("removed");
         if (removals == 0) {
@@ -131,13 +146,15 @@ public final class SyncPlan {
                         + " in "
                         + folder.namespace().id();
         if (!folder.index().namespace().equals(Optional.of(folder.namespace()))) {
-            return Optional.of(what + ", and " + folder.root() + " was not pulled from there");
+            return Optional.of(
+                    what + ", and " + folder.root() + " was not pulled from that namespace");
         }
         return 2 * removals > stored.size() ? Optional.of(what) : Optional.empty();
     }
 
     private static Optional<String> check(ConfigKey key, Path file, ConfigContent content) {
-        // Properties and plain text would parse with the marks of Git in them.
+        // Looks for Git's conflict markers first, because properties and plain text would pass the
+        // syntax check with them.
         List<String> lines = content.text().lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             if (lines.get(i).startsWith("<<<<<<< ") && content.text().contains("\n>>>>>>> ")) {
@@ -160,7 +177,8 @@ public final class SyncPlan {
         byte[] bytes = ConfigFolder.read(file);
         Optional<ConfigContent> now = Optional.ofNullable(stored.get(key));
         String before = now.map(ConfigContent::text).orElse("");
-        // A pulled content need not look like text to the decoder.
+        // A file that is unchanged since the pull is not decoded, because the decoder might reject
+        // it as not being text.
         boolean isPulled = Arrays.equals(bytes, before.getBytes(UTF_8));
         String saved = isPulled ? before : decoder.decode(file.toString(), bytes);
         boolean isSame = now.isPresent() && EditorText.isSame(before, saved);
@@ -170,24 +188,26 @@ public final class SyncPlan {
         }
         if (isSame) {
             now.flatMap(one -> check(key, file, one))
-                    .ifPresent(problem -> warnings.add(problem + " (published so already)"));
+                    .ifPresent(
+                            problem ->
+                                    warnings.add(problem + " (already published with this error)"));
             return;
         }
         if (now.map(one -> !one.encryptedKey().isEmpty())
                 .orElseGet(() -> folder.index().isEncrypted(key))) {
             throw new IOException(
                     file
-                            + " is encrypted by clients, and a file lacks its key ("
+                            + " is encrypted by clients, and its key is not stored in the folder ("
                             + (now.isPresent()
-                                    ? "publish it with a client; config pull --overwrite renews the"
-                                            + " file)"
+                                    ? "publish it with a client, or restore the file with config"
+                                            + " pull --overwrite)"
                                     : "copy it with config promote, or remove the file)"));
         }
         if (after.isBlank()) {
             throw new IOException(
                     file
-                            + " is empty, which cannot be published (to remove the configuration:"
-                            + " delete the file, and add --prune)");
+                            + " is empty, and an empty content cannot be published (to remove the"
+                            + " configuration, delete the file and add --prune)");
         }
         String type = now.map(ConfigContent::type).orElseGet(() -> folder.index().typeOfNew(key));
         check(key, file, ConfigContent.of(after, type, ""))

@@ -1,4 +1,7 @@
-/** A namespace as a folder of files, such as one in Git. */
+/**
+ * Stores a namespace as a folder of files, for example in Git, and compares the folder with the
+ * namespace.
+ */
 @NullMarked
 package dev.pharos.server.cli.folder;
 

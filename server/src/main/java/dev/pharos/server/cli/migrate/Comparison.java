@@ -27,7 +27,10 @@ public final class Comparison {
         this.here = ServerReader.ofNode(here);
     }
 
-    /** Compares all. Fails when one of the servers does not answer, or refuses a request. */
+    /**
+     * Compares the configurations of all namespaces. Fails if either server does not answer or
+     * refuses a request.
+     */
     public SortedSet<Difference> run(Progress progress) throws IOException {
         SortedSet<Namespace> namespaces = new TreeSet<>();
         namespaces.add(Namespace.PUBLIC);
@@ -44,7 +47,7 @@ public final class Comparison {
         return differences;
     }
 
-    /** Returns how many configurations one of the servers has. */
+    /** Returns the number of configurations that exist on at least one of the two servers. */
     public int compared() {
         return compared;
     }
@@ -63,7 +66,8 @@ public final class Comparison {
         }
         Optional<GrayCopy> otherGray = gray(there, key);
         Optional<GrayCopy> ownGray = gray(here, key);
-        // With a gray release, this machine may be one of its readers.
+        // Skips this check during a gray release, because the server might serve the gray content
+        // to this machine.
         if (otherGray.isEmpty() && text(other).equals(text(own))) {
             String stored = computedMd5(own);
             there.servedMd5(key)
@@ -95,7 +99,10 @@ public final class Comparison {
         return config.map(one -> one.content().md5()).orElse("");
     }
 
-    /** Returns the gray release for addresses, as Nacos does not show others. */
+    /**
+     * Returns the gray release that selects clients by address. Nacos does not show the other
+     * kinds.
+     */
     private static Optional<GrayCopy> gray(ServerReader server, ConfigKey key) throws IOException {
         return server.grays(key).stream()
                 .filter(one -> one.rule() instanceof GrayRelease.AddressRule)

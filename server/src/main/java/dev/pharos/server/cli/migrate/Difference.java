@@ -3,21 +3,26 @@ package dev.pharos.server.cli.migrate;
 import dev.pharos.core.model.ConfigKey;
 
 /**
- * Difference of a configuration between two servers.
+ * A difference in one configuration between two servers.
  *
  * @param part the part that differs
- * @param there md5 on the other server; empty if it is absent there
- * @param here md5 on this node; empty if it is absent here
+ * @param there the md5 on the other server, or empty if that server does not have the part
+ * @param here the md5 on this node, or empty if this node does not have the part
  */
 public record Difference(ConfigKey key, Part part, String there, String here)
         implements Comparable<Difference> {
-    /** Parts that are compared. */
+    /** The parts of a configuration that are compared. */
     public enum Part {
         CONTENT("content"),
-        /** The stored md5 of equal contents, by which clients find changes. */
+        /**
+         * The stored md5, which clients use to detect changes. It can differ although the contents
+         * are equal.
+         */
         MD5("md5"),
         GRAY("gray release"),
-        /** The content that clients get, although the stored contents are equal. */
+        /**
+         * The content that clients receive. It can differ although the stored contents are equal.
+         */
         SERVED("served content");
 
         private final String label;
@@ -27,7 +32,7 @@ public record Difference(ConfigKey key, Part part, String there, String here)
         }
     }
 
-    /** Returns the difference in words. */
+    /** Returns a short description of the difference. */
     public String description() {
         if (there.isEmpty() != here.isEmpty() && part != Part.MD5) {
             return part.label + " only " + (there.isEmpty() ? "here" : "there");

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Counts the results of an import, and lists what needs a decision. Thread: any. */
+/** Counts the results of an import, and lists the objects that were not imported. Thread-safe. */
 public final class ImportReport {
-    /** Kinds of objects, in the order in which they are imported. */
+    /** The kinds of objects, in the order in which they are imported. */
     public enum Kind {
         NAMESPACES("namespaces"),
         CONFIGURATIONS("configurations"),
@@ -42,7 +42,10 @@ public final class ImportReport {
         open.put(name, reason);
     }
 
-    /** Lists an object that the other server does not serve either, which is no failure. */
+    /**
+     * Lists an object that was skipped because the source server does not serve it either. This
+     * does not count as a failure.
+     */
     synchronized void leaveOut(String name, String reason) {
         open.put(name, reason);
     }
@@ -51,7 +54,7 @@ public final class ImportReport {
         return counts.getOrDefault(new Count(kind, result), 0);
     }
 
-    /** Returns how many objects of all kinds had a result. */
+    /** Returns the number of objects, of any kind, that have the given result. */
     public int count(ImportResult result) {
         int sum = 0;
         for (Kind kind : Kind.values()) {

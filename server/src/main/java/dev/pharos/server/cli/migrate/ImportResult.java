@@ -1,11 +1,13 @@
 package dev.pharos.server.cli.migrate;
 
-/** Result of the import of one object. */
+/** The result of importing one object. */
 public enum ImportResult {
     ADDED,
     UPDATED,
     UNCHANGED,
-    /** Different, and changed here since the last import, or never imported. */
+    /**
+     * The object differs but was not overwritten, because it was created or changed on this node.
+     */
     KEPT,
     FAILED
 }

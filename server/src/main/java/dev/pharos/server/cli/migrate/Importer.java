@@ -29,23 +29,30 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Copies configurations, namespaces and persistent services of a server to a node. It can be
- * repeated: configurations that only imports have changed here are updated.
+ * Copies the configurations, namespaces and persistent services of another server to a node.
  *
- * <p>Order: objects that a node lacks are added, and nothing is removed, except for gray releases
- * of an earlier import.
+ * <p>An import can be repeated. It adds missing objects, and updates each configuration whose last
+ * change was also an import. It removes nothing, except for imported gray releases that have ended
+ * on the other server.
  */
 public final class Importer {
-    /** Author of imported configurations, which tells them from those changed here. */
+    /**
+     * The author name of imported configurations. It distinguishes them from configurations that
+     * were changed on this node.
+     */
     static final String AUTHOR = "pharos migrate";
 
-    /** Names that clients can ask for. A console or a database may have others. */
+    /**
+     * Accepts only the names that clients can request. A Nacos may also store other names, which
+     * were entered through its console or its database.
+     */
     static final ConfigValidator NAMES = new ConfigValidator(Integer.MAX_VALUE);
 
     private static final String CONFIGS = "/v1/cs/configs";
     private static final String SERVICE = "/v1/ns/service";
     private static final String INSTANCE = "/v1/ns/instance";
-    private static final String CHANGED_HERE = "differs, and the last change here was no import";
+    private static final String CHANGED_HERE =
+            "differs, and its last change on this node was not an import";
 
     private final ServerReader source;
     private final NodeClient node;
@@ -54,9 +61,9 @@ public final class Importer {
     private final ImportReport report = new ImportReport();
 
     /**
-     * Importer into a node.
+     * Creates an importer that writes to the given node.
      *
-     * @param overwrites whether objects that were changed here are replaced too
+     * @param overwrites whether to also replace objects that were changed on that node
      */
     public Importer(ServerReader source, NodeClient node, boolean overwrites) throws IOException {
         this.source = source;
@@ -66,8 +73,8 @@ public final class Importer {
     }
 
     /**
-     * Imports all. Fails when one of the servers does not answer; what one of them refuses is in
-     * the report.
+     * Runs the import. Fails if either server does not answer. If a server refuses a single object,
+     * the refusal is listed in the report.
      */
     public ImportReport run(Progress progress) throws IOException {
         List<Namespace> namespaces = new ArrayList<>(List.of(Namespace.PUBLIC));
@@ -98,13 +105,17 @@ public final class Importer {
         void run() throws IOException;
     }
 
-    /** Adds a refusal to the report, so that the rest is imported. */
+    /**
+     * Runs one step. If the step is refused, records the failure in the report, so that the import
+     * can continue.
+     */
     private void guard(Kind kind, String name, Step step) throws IOException {
         try {
             step.run();
         } catch (NodeClient.UnreachableException e) {
             throw e;
-        } catch (IOException | RuntimeException e) { // a response may be no JSON
+            // A RuntimeException can occur if a response is not JSON.
+        } catch (IOException | RuntimeException e) {
             report.add(kind, ImportResult.FAILED, name, String.valueOf(e.getMessage()));
         }
     }
@@ -130,14 +141,15 @@ public final class Importer {
                     Kind.NAMESPACES,
                     ImportResult.KEPT,
                     "namespace " + id,
-                    "has another name or description here");
+                    "has a different name or description on this node");
         }
     }
 
     private void importConfig(ConfigKey key) throws IOException {
         Optional<Fault> fault = NAMES.key(key);
         if (fault.isPresent()) {
-            report.leaveOut(key.toString(), "no client can ask for it: " + fault.get().message());
+            report.leaveOut(
+                    key.toString(), "clients cannot request this name: " + fault.get().message());
             return;
         }
         guard(
@@ -174,7 +186,7 @@ public final class Importer {
                     Kind.CONFIGURATIONS,
                     ImportResult.KEPT,
                     key.toString(),
-                    "was changed here during the import");
+                    "was changed on this node during the import");
             return;
         }
         expect(response);
@@ -191,7 +203,8 @@ public final class Importer {
         Map<String, String> form = new TreeMap<>(content);
         form.putAll(ReaderV1.parameters(key));
         form.put("src_user", AUTHOR);
-        form.put("acceptsBlank", "true"); // Nacos has such configurations from imports by console
+        // Nacos can have blank contents, because its console imports them without a check.
+        form.put("acceptsBlank", "true");
         return form;
     }
 
@@ -265,7 +278,10 @@ public final class Importer {
             report.add(Kind.SERVICES, ImportResult.UPDATED);
         } else {
             report.add(
-                    Kind.SERVICES, ImportResult.KEPT, "service " + name, "has other settings here");
+                    Kind.SERVICES,
+                    ImportResult.KEPT,
+                    "service " + name,
+                    "has different settings on this node");
         }
         for (InstanceCopy instance : wanted.instances().values()) {
             importInstance(
@@ -310,7 +326,7 @@ public final class Importer {
                     Kind.INSTANCES,
                     ImportResult.KEPT,
                     "instance " + wanted.id() + " of " + name,
-                    "has other settings here");
+                    "has different settings on this node");
             return;
         }
         Map<String, String> form = new TreeMap<>();
@@ -338,7 +354,10 @@ public final class Importer {
         }
     }
 
-    /** Fails unless the answer is {@code true}: refusals of a namespace have status 200. */
+    /**
+     * Fails unless the body of the answer is {@code true}. The status is not enough, because the
+     * namespace API also answers 200 when it refuses a request.
+     */
     private void expectTrue(NodeClient.Response response) throws IOException {
         if (!response.isSuccess() || !response.body().strip().equals("true")) {
             throw node.refused(response);

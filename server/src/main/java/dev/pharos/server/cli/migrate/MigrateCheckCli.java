@@ -16,8 +16,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "check",
         description = {
-            "Examine the database in the settings of a node, such as that of a Nacos, and print"
-                    + " what a start would do. Nothing is changed."
+            "Examine the database that a node's settings name, such as the database of a Nacos."
+                    + " Print what the node would do with it when it starts. Nothing is changed."
         },
         footer = {
             "",
@@ -57,7 +57,7 @@ final class MigrateCheckCli implements Callable<Integer> {
             odd.print(format.out());
         }
         format.out().println();
-        report.start().forEach(step -> format.out().println("a start " + step));
+        report.start().forEach(step -> format.out().println("at its start, a node " + step));
     }
 
     private void printJson(DatabaseReport report) {

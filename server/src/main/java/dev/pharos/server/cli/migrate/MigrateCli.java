@@ -16,16 +16,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Command {@code migrate}: takes over from a running Nacos. */
+/** The command {@code migrate}, which moves data from Nacos to Pharos. */
 @Command(
         name = "migrate",
-        description = "Take over from a running Nacos, or from its database.",
+        description = "Migrate from a running Nacos, or from its database.",
         subcommands = {MigrateCheckCli.class, MigrateMergeCli.class},
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
             "Examples:",
-            "  pharos migrate check                                the database in the settings",
+            "  pharos migrate check                                examine the database",
             "  pharos migrate import --nacos 10.0.0.5:8848",
             "  pharos migrate import --nacos 10.0.0.5:8848 --user nacos --password-file secret",
             "  pharos migrate compare --nacos 10.0.0.5:8848"
@@ -37,10 +37,11 @@ public final class MigrateCli {
                 "Copy configurations, namespaces and persistent services from a running Nacos"
                         + " (1.1.3 to 3.0) or Pharos.",
                 "",
-                "It can be repeated: what has changed there is updated. What was changed here"
-                        + " since, or was here before, is kept and listed, and the exit code is 1."
-                        + " Ephemeral instances are not copied, as their clients register them"
-                        + " again. Nacos shows gray releases for addresses, but not those for tags."
+                "You can repeat the import to copy later changes. If an object was created or"
+                        + " changed on this node, the import keeps it, lists it, and exits with 1."
+                        + " Ephemeral instances are not copied, because their clients register them"
+                        + " again. Gray releases by tag are not copied from Nacos, because its API"
+                        + " does not show them."
             },
             footer = {
                 "",
@@ -51,7 +52,11 @@ public final class MigrateCli {
     int load(
             @Mixin NodeCommand command,
             @Mixin SourceLogin source,
-            @Option(names = "--overwrite", description = "Replace what was changed here, too.")
+            @Option(
+                            names = "--overwrite",
+                            description =
+                                    "Also replace objects that were created or changed on this"
+                                            + " node.")
                     boolean overwrites)
             throws IOException {
         ImportReport report =
@@ -70,8 +75,9 @@ public final class MigrateCli {
 
     @Command(
             description = {
-                "Compare the configurations that a running Nacos and this node serve: contents,"
-                        + " md5, and gray releases for addresses.",
+                "Compare the configurations of a running Nacos with the configurations of this"
+                        + " node. The comparison covers contents, md5 values, and gray releases by"
+                        + " address.",
                 "The exit code is 0 when they are equal and 1 when they differ."
             },
             footer = {
@@ -143,7 +149,10 @@ public final class MigrateCli {
             open.print(format.out());
         }
         if (report.count(ImportResult.KEPT) > 0) {
-            format.err().println("pharos: --overwrite replaces what was kept");
+            format.err()
+                    .println(
+                            "pharos: some objects were kept because they differ on this node; add"
+                                    + " --overwrite to replace them");
         }
     }
 

@@ -25,12 +25,13 @@ import picocli.CommandLine.Option;
 @Command(
         name = "merge",
         description = {
-            "Merge the configurations in the data folder of a stopped node into the database in its"
-                    + " settings.",
+            "Merge the configurations from the data folder of a stopped node into the database that"
+                    + " the node's settings name.",
             "",
-            "The first start with a database does the same, but stops when both have other"
-                    + " configurations. Without --keep, this command lists them, changes nothing,"
-                    + " and the exit code is 1. What only one of them has is kept in any case."
+            "A node does this merge itself when it first starts with a database, but it stops if"
+                    + " the folder and the database contain different configurations. Without"
+                    + " --keep, this command lists the differences, changes nothing, and exits with"
+                    + " 1. A configuration that exists on only one side is always kept."
         },
         footer = {
             "",
@@ -46,20 +47,22 @@ final class MigrateMergeCli implements Callable<Integer> {
     @Option(
             names = "--keep",
             paramLabel = "database|folder",
-            description = "Which of two different versions becomes valid.")
+            description = "The side whose version is kept when a configuration differs.")
     private Optional<String> keep = Optional.empty();
 
     @Override
     public Integer call() throws IOException, SettingException {
         ConflictPolicy policy = policy();
         LoadedSettings loaded = options.withDatabase();
-        StartCheck.database(loaded); // fails without one
+        StartCheck.database(loaded); // Fails if no database is configured.
         try (DataFolder folder = DataFolder.open(options.data())) {
             merge(folder, loaded, policy);
             if (format.json()) {
                 format.print(json -> json.flag("merged", true));
             } else {
-                format.out().println("the database has the configurations of " + folder.path());
+                format.out()
+                        .println(
+                                "the database now contains the configurations of " + folder.path());
             }
             return 0;
         } catch (ConflictException e) {
@@ -68,7 +71,10 @@ final class MigrateMergeCli implements Callable<Integer> {
         }
     }
 
-    /** A merge takes the place of a restore that the folder waits for. */
+    /**
+     * Merges the folder into the database. If the folder has a pending restore, the merge replaces
+     * that restore.
+     */
     private static void merge(DataFolder folder, LoadedSettings loaded, ConflictPolicy policy)
             throws IOException {
         Optional<PendingRestore> restore = PendingRestore.read(folder.path());
@@ -113,7 +119,10 @@ final class MigrateMergeCli implements Callable<Integer> {
             table.row(one.key().toString(), one.folder(), one.database());
         }
         table.print(format.out());
-        format.err().println("pharos: nothing is changed; --keep database or --keep folder merges");
+        format.err()
+                .println(
+                        "pharos: nothing was changed; to merge, add --keep database or --keep"
+                                + " folder");
     }
 
     private static void write(JsonWriter json, ConflictException.Conflict one) {

@@ -11,19 +11,21 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Runs requests side by side, because most of the time of each is waiting. */
+/** Runs requests in parallel, because each request spends most of its time waiting. */
 final class ParallelTasks {
-    /** Number of connections that the JDK keeps open to one server. */
+    /**
+     * The number of threads. It equals the number of connections that the JDK keeps open to one
+     * server.
+     */
     private static final int THREADS = 5;
 
-    /** Task for one element. */
     interface Task<T> {
         void run(T element) throws IOException;
     }
 
     private ParallelTasks() {}
 
-    /** Runs a task for each element, and ends with the first failure. */
+    /** Runs the task for each element. Stops at the first failure. */
     static <T> void forEach(Collection<T> elements, Progress progress, Task<T> task)
             throws IOException {
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);

@@ -15,13 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Options that select another server, and log in there. */
+/** The options that select the server to migrate from, and the account for logging in to it. */
 final class SourceLogin {
     private static final String BEARER = "Bearer ";
 
     /**
-     * Paths of logins: of 3.0, and before. On the older one, a server that requires no login of
-     * clients gives out no token for operators.
+     * The login paths of Nacos 3.0 and of older versions. The newer path is tried first. If a
+     * server requires no login from clients, the older path does not issue a token for operators.
      */
     private static final List<String> PATHS = List.of("/v3/auth/user/login", "/v1/auth/login");
 
@@ -29,16 +29,22 @@ final class SourceLogin {
             names = "--nacos",
             required = true,
             paramLabel = "URL",
-            description = "The running server: HOST:PORT, or a URL with its context path.")
+            description =
+                    "The server to read from, as HOST:PORT or as a URL with its context path.")
     private String server = "";
 
-    @Option(names = "--user", paramLabel = "NAME", description = "A user of that server.")
+    @Option(
+            names = "--user",
+            paramLabel = "NAME",
+            description = "The user name for logging in to the --nacos server.")
     private String user = "";
 
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description = "File with the password of the user; without it, the command asks.")
+            description =
+                    "A file that contains the password for --user. Without this option, the command"
+                            + " asks for the password.")
     private Optional<Path> file = Optional.empty();
 
     ServerReader reader() throws IOException {
@@ -60,8 +66,8 @@ final class SourceLogin {
                 .orElseThrow(
                         () ->
                                 new IOException(
-                                        "no password (expected: --password-file FILE, or a"
-                                                + " terminal)"));
+                                        "no password was given (use --password-file FILE, or run"
+                                                + " the command in a terminal)"));
     }
 
     private String token(NodeClient client, String password) throws IOException {
@@ -79,7 +85,10 @@ final class SourceLogin {
         throw new IOException(client.base() + " refuses the login of " + user + ": " + refusal);
     }
 
-    /** Returns the token in the response to a login; that of 1.1.3 has it in another form. */
+    /**
+     * Extracts the token from a login response. Nacos 1.1.3 returns the token in {@code data}, with
+     * the prefix "Bearer".
+     */
     private static Optional<String> token(String body) {
         JsonObject json = Json.parse(body);
         return json.scalar("accessToken")

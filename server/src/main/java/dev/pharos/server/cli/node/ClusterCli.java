@@ -26,10 +26,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Command {@code cluster}: forms a cluster, checks its list, moves its lead, prints its secret. */
+/**
+ * The command {@code cluster}, which forms a cluster, checks a list of nodes, transfers the
+ * leadership, or prints the cluster's secret.
+ */
 @Command(
         name = "cluster",
-        description = "Form a cluster, check a list of nodes, move the lead, or print the secret.",
+        description =
+                "Form a cluster, check a list of nodes, change the leader, or print the cluster"
+                        + " secret.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
@@ -42,7 +47,7 @@ import picocli.CommandLine.Parameters;
 public final class ClusterCli {
     private static final String VARIABLE = "PHAROS_CLUSTER_SECRET";
 
-    @Command(description = "Form the cluster without listed nodes that do not answer.")
+    @Command(description = "Form the cluster although some of the listed nodes do not answer.")
     int form(
             @Mixin NodeCommand command,
             @Option(
@@ -50,7 +55,9 @@ public final class ClusterCli {
                             required = true,
                             split = ",",
                             paramLabel = "HOST:PORT",
-                            description = "The nodes not to wait for; they can join later.")
+                            description =
+                                    "The nodes that the cluster should not wait for. They can join"
+                                            + " later.")
                     List<String> without)
             throws IOException {
         NodeClient node = command.node();
@@ -70,14 +77,16 @@ public final class ClusterCli {
 
     @Command(
             description =
-                    "Show what a list of nodes does once all members have it. Changes"
-                            + " nothing; exits with 1 if the list has mistakes.")
+                    "Preview how the cluster would change if all members used this list of nodes."
+                            + " Nothing is changed. The exit code is 1 if the list has mistakes.")
     int check(
             @Mixin NodeCommand command,
             @Parameters(
                             arity = "0..1",
                             paramLabel = "FILE",
-                            description = "The edited list; by default the one that the node uses.")
+                            description =
+                                    "The file with the new list (default: the list that the node"
+                                            + " uses now).")
                     Optional<Path> file)
             throws IOException {
         Map<String, String> list = file.isPresent() ? Map.of("list", read(file.get())) : Map.of();
@@ -101,7 +110,10 @@ public final class ClusterCli {
         return mistakes.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
 
-    /** Ends the text with a comment, because the node takes an empty one for none. */
+    /**
+     * Reads a list of nodes and appends an empty comment. Without the comment, the node would treat
+     * an empty file as if no list had been sent.
+     */
     private static String read(Path file) throws IOException {
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
             throw new IOException(file + " cannot be read (expected: a list of nodes)");
@@ -111,18 +123,20 @@ public final class ClusterCli {
 
     @Command(
             name = "transfer-leader",
-            description = "Move the lead to another node. Any node can be asked.")
+            description =
+                    "Make another node the leader. You can run this command against any node.")
     int transferLeader(
             @Mixin NodeCommand command,
             @Parameters(
                             arity = "0..1",
                             paramLabel = "HOST:PORT",
-                            description = "The new leader; by default a follower without trouble.")
+                            description = "The new leader (default: a healthy follower).")
                     Optional<String> to)
             throws IOException {
         Map<String, String> wanted = to.map(one -> Map.of("to", one)).orElse(Map.of());
         JsonObject done = post(command.node(), "/v3/admin/core/cluster/leader", wanted);
-        command.out().println(command.json() ? done.json() : done.text("leader", "") + " leads");
+        command.out()
+                .println(command.json() ? done.json() : done.text("leader", "") + " is the leader");
         return 0;
     }
 
@@ -131,19 +145,18 @@ public final class ClusterCli {
             throws IOException {
         return node.object(node.send(path, Map.of(), parameters))
                 .object("data")
-                .orElseThrow(() -> new IOException(node.base() + " answers without data"));
+                .orElseThrow(() -> new IOException(node.base() + " sent an answer without data"));
     }
 
     /**
-     * Reads the secret from local files only, never over the network: users who can read the
-     * settings of a node can read it anyway.
+     * Prints the cluster secret. The secret is read only from local files, never over the network.
+     * So the command reveals it only to users who can already read the node's settings.
      */
     @Command(
             description = {
-                "Print the secret of this node's cluster as a line for the"
-                        + " conf/application.properties of every other node. Without a secret,"
-                        + " print a"
-                        + " new one for all nodes."
+                "Print the cluster secret as a line that you can add to conf/application.properties"
+                        + " on the other nodes. If this node has no secret, print a new secret for"
+                        + " all nodes."
             })
     int token(@Mixin DataFolderOption dataFolderOption, @Mixin OutputFormat format)
             throws IOException {
@@ -187,8 +200,8 @@ public final class ClusterCli {
         if (set.equals(SettingKeys.SECRET_MADE) && kept.isEmpty()) {
             throw new IOException(
                     made
-                            + " does not exist: the node that forms the cluster creates it, so run"
-                            + " this command there, after the cluster has formed");
+                            + " does not exist. The node that forms the cluster creates this file,"
+                            + " so run this command on that node after the cluster has formed");
         }
         return set.isBlank() || set.equals(SettingKeys.SECRET_MADE) ? kept.orElse("") : set;
     }

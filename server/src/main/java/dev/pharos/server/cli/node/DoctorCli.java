@@ -38,12 +38,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Command {@code doctor}: prints the findings of a node, whether it runs or not. */
+/** The command {@code doctor}, which prints the findings of a running or stopped node. */
 @Command(
         name = "doctor",
         description = {
-            "Print what is wrong with a node, and what helps; exit with 1 if anything is.",
-            "If the node is down, check what its start needs."
+            "Print the problems of a node and how to fix them. The exit code is 1 if there are"
+                    + " problems.",
+            "If the node is not running, check whether it could start."
         },
         footer = {
             "",
@@ -59,15 +60,18 @@ public final class DoctorCli implements Callable<Integer> {
     private static final Phrase NONE = new Phrase("no findings", "未发现问题");
     private static final Phrase DOWN =
             new Phrase(
-                    "no node runs on {folder}; checked what its start needs, except the content"
-                            + " of its Raft log and snapshots, the database and the other nodes",
+                    "no node runs on {folder}; checked whether it could start, but did not check"
+                            + " its Raft log, its snapshots, the database or the other nodes",
                     "{folder} 上没有节点在运行；已检查启动所需的条件，但未检查 Raft 日志和快照的内容、数据库及其他节点");
     private static final Phrase URGENT = new Phrase("  URGENT", "  紧急");
     private static final Phrase SINCE = new Phrase("  since:  ", "  始于：");
     private static final Phrase CAUSE = new Phrase("  cause:  ", "  原因：");
     private static final Phrase REMEDY = new Phrase("  remedy: ", "  处理：");
 
-    /** Codes of findings that say in other words than health why writes are refused. */
+    /**
+     * The codes of the findings that already explain why writes are refused, although their wording
+     * differs from the cause in the health report.
+     */
     private static final Set<String> REFUSING =
             Stream.of(
                             FindingKind.DISK_FULL,
@@ -85,10 +89,9 @@ public final class DoctorCli implements Callable<Integer> {
                     .map(FindingKind::code)
                     .collect(Collectors.toUnmodifiableSet());
 
-    /** The findings, and whether a node has answered. */
     private record Report(boolean isRunning, List<JsonObject> findings) {}
 
-    /** Asks a node for its health. */
+    /** Fetches the health report of a node. */
     interface HealthSource {
         JsonObject read() throws IOException;
     }
@@ -100,19 +103,21 @@ public final class DoctorCli implements Callable<Integer> {
     @Option(
             names = "--server",
             paramLabel = "HOST:PORT",
-            description = "Check this node or proxy as a client would, at both of its ports.")
+            description =
+                    "Check the HTTP and gRPC ports of this node or proxy, as a client would use"
+                            + " them.")
     private Optional<String> server = Optional.empty();
 
     @Option(
             names = "--grpc-offset",
             paramLabel = "N",
-            description = "With --server: distance from the HTTP port to the gRPC port (1000).")
+            description = "With --server: the gRPC port minus the HTTP port (default: 1000).")
     private int grpcOffset = 1000;
 
     @Option(
             names = "--language",
             paramLabel = "en|zh",
-            description = "English or Chinese; by default that of the locale.")
+            description = "The language of the output (default: the language of your locale).")
     private Optional<String> language = Optional.empty();
 
     @Override
@@ -171,7 +176,10 @@ public final class DoctorCli implements Callable<Integer> {
         return new Report(isRunning, all);
     }
 
-    /** Such a failure at both ports has one cause: no node is there. */
+    /**
+     * Returns whether the failure means that no server is at the address. If both ports fail in
+     * this way, only one finding is reported.
+     */
     private static boolean isAbsence(Throwable failure) {
         return failure instanceof ConnectException || failure instanceof UnknownHostException;
     }
@@ -182,7 +190,8 @@ public final class DoctorCli implements Callable<Integer> {
             return FindingKind.HTTP_UNREACHABLE.at(
                     place, GrpcProbe.describe(cause == null ? failure : cause));
         }
-        // For TLS the client knows what is wrong; its other hints are for other commands.
+        // For a TLS failure, uses the client's message, which explains the problem. The client's
+        // other hints do not apply to this command.
         return FindingKind.HTTP_BROKEN.at(
                 place, GrpcProbe.describe(cause instanceof SSLException ? failure : cause));
     }
@@ -211,8 +220,11 @@ public final class DoctorCli implements Callable<Integer> {
     }
 
     /**
-     * Returns the findings in a node's health. They take some seconds to appear, so this waits
-     * while none explains {@code DEGRADED}, and then adds its cause.
+     * Returns the findings from a node's health report.
+     *
+     * <p>Findings take a few seconds to appear. If the node is degraded and no finding explains
+     * why, this method waits. If there is still no explanation, it creates a finding from the cause
+     * in the health report.
      */
     static List<JsonObject> ask(HealthSource source, String place, Duration patience)
             throws IOException, InterruptedException {
@@ -266,7 +278,7 @@ public final class DoctorCli implements Callable<Integer> {
     }
 
     private void print(JsonObject finding) {
-        // Nodes of earlier releases write English only.
+        // Older nodes send only English texts.
         JsonObject words = finding.object("zh").filter(_ -> isChinese()).orElse(finding);
         String urgency = finding.flag("urgent", false) ? text(URGENT) : "";
         printLine(finding.text("name", "") + " (" + finding.text("place", "") + ")" + urgency);
@@ -283,7 +295,10 @@ public final class DoctorCli implements Callable<Integer> {
         return isChinese() ? phrase.chinese() : phrase.english();
     }
 
-    /** Reads the variables, because Java ignores a locale that is not installed. */
+    /**
+     * Returns whether the output should be Chinese. Reads the locale variables directly, because
+     * Java ignores a locale that is not installed.
+     */
     private boolean isChinese() {
         return language.or(() -> TargetNode.variable("LC_ALL"))
                 .or(() -> TargetNode.variable("LC_MESSAGES"))

@@ -12,13 +12,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Command {@code drain}: prepares a node of a cluster for a stop. */
+/** The command {@code drain}, which prepares a cluster node for being stopped. */
 @Command(
         name = "drain",
         description =
-                "Prepare a node for a stop: turn its readiness off, hand the lead over, and"
-                        + " move its"
-                        + " clients to other nodes. Exits with 1 if a stop is not safe yet.",
+                "Prepare a node so that you can stop it safely. The node reports that it is not"
+                        + " ready, transfers the leadership, and moves its clients to other nodes."
+                        + " The exit code is 1 if it is not yet safe to stop the node.",
         footer = {"", "Examples:", "  pharos drain && sh bin/shutdown.sh", "  pharos drain --undo"})
 public final class DrainCli implements Callable<Integer> {
     private static final String PATH = "/v3/admin/core/cluster/drain";
@@ -29,7 +29,11 @@ public final class DrainCli implements Callable<Integer> {
 
     @Mixin private NodeCommand command = new NodeCommand();
 
-    @Option(names = "--undo", description = "Make the node ready again, as a restart does too.")
+    @Option(
+            names = "--undo",
+            description =
+                    "End the drain, so that the node is ready again. A restart also ends the"
+                            + " drain.")
     private boolean undo;
 
     @Option(
@@ -90,8 +94,8 @@ public final class DrainCli implements Callable<Integer> {
                     + (state.flag("leads", false) ? "still leads and " : "")
                     + "has "
                     + clients
-                    + " gRPC clients; the drain goes on until pharos drain --undo (see pharos"
-                    + " status)";
+                    + " gRPC clients; the drain continues until you run pharos drain --undo (see"
+                    + " pharos status)";
         }
         String warning = state.text("warning", "");
         return "drained"
@@ -99,7 +103,8 @@ public final class DrainCli implements Callable<Integer> {
                         ? ""
                         : "; "
                                 + clients
-                                + " gRPC clients keep coming back, and may know no other node")
+                                + " gRPC clients keep reconnecting, and may not know the address of"
+                                + " another node")
                 + (warning.isEmpty() ? "; the node can be stopped" : "; but " + warning);
     }
 }

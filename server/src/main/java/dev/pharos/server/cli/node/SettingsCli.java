@@ -26,9 +26,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "settings",
         description = {
-            "Print the settings that a node would start with and the source of each, without"
-                    + " starting one.",
-            "When the node would not start, print the reason and exit with 1."
+            "Print the settings that a node would start with, and where each setting comes from. No"
+                    + " node is started.",
+            "If the node could not start with these settings, print the reason and exit with 1."
         },
         footer = {
             "",
@@ -41,7 +41,9 @@ public final class SettingsCli implements Callable<Integer> {
     @Mixin private OutputFormat format = new OutputFormat();
     @Mixin private StartOptions options = new StartOptions();
 
-    @Option(names = "--all", description = "Also print the defaults of all other keys.")
+    @Option(
+            names = "--all",
+            description = "Also print the default values of the keys that are not set.")
     private boolean all;
 
     @Override
@@ -71,7 +73,8 @@ public final class SettingsCli implements Callable<Integer> {
         } else if (loaded.store() instanceof StoreChoice.Unusable unusable) {
             throw new SettingException(
                     unusable.message()
-                            + "; only a node whose data folder has configurations starts with it");
+                            + "; with this setting, a node starts only if its data folder already"
+                            + " contains configurations");
         }
     }
 
@@ -153,7 +156,7 @@ public final class SettingsCli implements Callable<Integer> {
         givenSetting.line().ifPresent(line -> json.number("line", line));
     }
 
-    /** Returns the keys that are not set, when {@code --all} asks for them. */
+    /** Returns the keys that are not set. The list is empty without {@code --all}. */
     private List<SettingKey<?>> defaults(LoadedSettings loaded) {
         List<String> set =
                 loaded.givenSettings().stream()

@@ -93,7 +93,11 @@ public final class StatusCli implements Callable<Integer> {
         return good ? 0 : ExitCodes.NEGATIVE;
     }
 
-    /** Returns the table of the node; {@code members} has its first columns. */
+    /**
+     * Returns the table that describes the node.
+     *
+     * @param members the values of the first four columns
+     */
     private static TextTable node(List<String> members, JsonObject state, JsonObject counts) {
         TextTable table =
                 new TextTable(
@@ -114,11 +118,15 @@ public final class StatusCli implements Callable<Integer> {
         return table;
     }
 
-    /** Returns which durable writes the node refuses and why, if it refuses any. */
+    /**
+     * Returns which durable writes the node refuses, and why. The result is empty if the node
+     * accepts all writes.
+     */
     private static Optional<JsonObject> refusal(NodeClient node) throws IOException {
         NodeClient.Response response = node.find("/actuator/health/durable", Map.of());
         if (response.isSuccess() || response.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-            return Optional.empty(); // nodes of other versions lack this endpoint
+            // A 404 comes from a version that does not have this endpoint.
+            return Optional.empty();
         }
         return Json.parse(response.body()).object("details");
     }

@@ -4,12 +4,13 @@ import dev.pharos.server.settings.LoadedSettings;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** Option {@code --data}: the data folder that a command works on. */
+/** The option {@code --data}, which selects the data folder that a command works on. */
 public final class DataFolderOption {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "The data folder of the node; by default the one in this folder.")
+            description =
+                    "The data folder of the node (default: the data folder of this installation).")
     private Path path = defaultPath();
 
     public Path path() {

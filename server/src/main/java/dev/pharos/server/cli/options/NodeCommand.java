@@ -7,7 +7,8 @@ import java.io.IOException;
 import picocli.CommandLine.Mixin;
 
 /**
- * The options that every command for a running node has: the node, and the format of the output.
+ * The options that all commands for a running node share. They select the node and the output
+ * format.
  */
 public final class NodeCommand extends OutputFormat {
     @Mixin private TargetNode target = new TargetNode();
@@ -21,7 +22,7 @@ public final class NodeCommand extends OutputFormat {
         return target.node();
     }
 
-    /** Returns a client for the API of operators at the selected node. */
+    /** Returns a client for the operators' API of the selected node. */
     public OpsClient ops() throws IOException {
         return target.ops();
     }

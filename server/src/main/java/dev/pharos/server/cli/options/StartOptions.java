@@ -14,39 +14,48 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Options of a start, for commands that need the settings of a node without starting it. */
+/**
+ * The same options that start a node, for commands that need the node's settings but do not start
+ * it.
+ */
 public final class StartOptions {
     @Option(
             names = "--conf",
             paramLabel = "FILE",
-            description = "The settings file (conf/application.properties).")
+            description = "The settings file (default: conf/application.properties).")
     private Optional<Path> file = Optional.empty();
 
-    @Option(names = "--port", paramLabel = "PORT", description = "The HTTP port, as for start.")
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "The HTTP port that the node is started with.")
     private Optional<String> port = Optional.empty();
 
-    @Option(names = "--data", paramLabel = "DIR", description = "The data folder, as for start.")
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "The data folder that the node is started with.")
     private Optional<Path> data = Optional.empty();
 
     @Option(
             names = {"--set", "-D"},
             paramLabel = "KEY=VALUE",
-            description = "Any setting, as for start.")
+            description = "A setting that the node is started with. You can repeat this option.")
     private List<String> set = new ArrayList<>();
 
     @Option(
             names = "-m",
             paramLabel = "MODE",
-            description = "standalone or cluster, as for startup.sh.")
+            description = "The mode that you pass to startup.sh: standalone or cluster.")
     private Optional<String> mode = Optional.empty();
 
     @Option(
             names = "--home",
             paramLabel = "DIR",
-            description = "The folder with conf, data and logs, as for startup.sh.")
+            description = "The node's home folder, which contains conf, data and logs.")
     private Path home = Path.of(System.getProperty(LoadedSettings.HOME, ""));
 
-    /** Set by the scripts of the distribution; see {@code Arguments.Start}. */
+    /** A hidden option that the scripts of the distribution pass. See {@code Arguments.Start}. */
     @Option(names = "--script", hidden = true)
     private Optional<String> script = Optional.empty();
 
@@ -54,20 +63,22 @@ public final class StartOptions {
         return data.orElseGet(DataFolderOption::defaultPath);
     }
 
-    /** Reads and checks the settings as a start does. */
+    /** Reads and checks the settings in the same way as a starting node. */
     public StartCheck.Checked check() throws IOException, SettingException {
         return StartCheck.run(flags(), home);
     }
 
-    /** Returns the data folder that a start with these options uses. */
+    /** Returns the data folder that a node would use if it were started with these options. */
     public Path dataOfStart() {
         boolean isUsualHome = home.equals(Path.of(System.getProperty(LoadedSettings.HOME, "")));
         return (isUsualHome ? data() : data.orElse(home.resolve("data"))).toAbsolutePath();
     }
 
     /**
-     * Returns what would refuse or hamper a start. Settings that do not fit a cluster count as
-     * those of a standalone node, unless the mode is given, or the data folder has been in a
+     * Returns the problems that would prevent a start or impair the node.
+     *
+     * <p>If the settings are invalid for a cluster, they are checked for a standalone node instead.
+     * This fallback is not used if the mode is given or if the data folder has belonged to a
      * cluster.
      */
     public List<Finding> findings() {
@@ -90,8 +101,11 @@ public final class StartOptions {
     }
 
     /**
-     * Reads the settings for a command that needs the node's database. Unlike startup.sh, commands
-     * assume a standalone node, which ignores {@code db.url} without a platform.
+     * Reads the settings for a command that needs the node's database.
+     *
+     * <p>Unlike startup.sh, commands assume a standalone node, and such a node ignores {@code
+     * db.url} unless a platform is set. So if no database is found and no mode is given, the
+     * settings are read again in cluster mode.
      */
     public LoadedSettings withDatabase() throws IOException, SettingException {
         LoadedSettings loaded = check().loaded();
@@ -103,7 +117,7 @@ public final class StartOptions {
         try {
             return StartCheck.run(flags, home).loaded();
         } catch (SettingException _) {
-            return loaded; // there is no cluster
+            return loaded; // The settings do not describe a cluster.
         }
     }
 

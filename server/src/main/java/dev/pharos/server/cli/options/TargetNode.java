@@ -20,19 +20,20 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Options that select the node for a command. Commands never fall back to another node. */
+/** The options that select the node for a command. A command never falls back to another node. */
 public final class TargetNode {
     @Option(
             names = "--server",
             paramLabel = "HOST:PORT",
             description =
-                    "The node to connect to; by default the one that runs on the data folder.")
+                    "The node to connect to (default: the node that runs on the data folder).")
     private String server = "";
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "The data folder of the node; by default the one in this folder.")
+            description =
+                    "The data folder of the node (default: the data folder of this installation).")
     private Path data = Path.of("");
 
     @Spec(Spec.Target.MIXEE)
@@ -40,7 +41,9 @@ public final class TargetNode {
 
     @Mixin private TlsOptions tls = new TlsOptions();
 
-    /** Selects the node of this folder, until the options are parsed. */
+    /**
+     * Selects the node of the default data folder. Parsed options may select another node later.
+     */
     public TargetNode() {}
 
     /** Selects the node of a data folder. */
@@ -55,10 +58,11 @@ public final class TargetNode {
     }
 
     /**
-     * Returns a client for the selected node. It is logged in: as the owner of the data folder, or
-     * with PHAROS_USER and PHAROS_PASSWORD.
+     * Returns a client for the selected node. If PHAROS_USER and PHAROS_PASSWORD are set, the
+     * client logs in with them. Otherwise it uses the operator token in the data folder, if the
+     * node is local.
      *
-     * @throws NodeClient.UnreachableException when no node runs there
+     * @throws NodeClient.UnreachableException if the node is not running
      */
     public NodeClient node() throws IOException {
         Optional<String> user = variable("PHAROS_USER");
@@ -76,7 +80,7 @@ public final class TargetNode {
         }
     }
 
-    /** Returns a client for the API of operators at the selected node. */
+    /** Returns a client for the operators' API of the selected node. */
     public OpsClient ops() throws IOException {
         String folder = data.toString().isEmpty() ? "" : " --data " + Words.quoted(data.toString());
         return new OpsClient(node(), isNamed() ? " --server " + Words.quoted(server) : folder);
@@ -110,7 +114,7 @@ public final class TargetNode {
                                                 + " HOST:PORT or --data DIR)"));
     }
 
-    /** Returns the data folder of the selected node, if that runs on this machine. */
+    /** Returns the selected data folder. It is meaningful only if the node runs on this machine. */
     public Path data() {
         return data.toString().isEmpty() ? DataFolderOption.defaultPath() : data;
     }
@@ -118,12 +122,12 @@ public final class TargetNode {
     /** Returns whether the node was selected by its address. */
     public boolean isNamed() throws IOException {
         if (!server.isEmpty() && !data.toString().isEmpty()) {
-            throw new IOException("--server and --data exclude each other (expected: one of them)");
+            throw new IOException("--server and --data cannot be used together");
         }
         return !server.isEmpty();
     }
 
-    /** Returns a JSON array of objects as a node has sent them. */
+    /** Joins objects into a JSON array, and keeps each object exactly as the node has sent it. */
     public static byte[] toJsonArray(List<JsonObject> objects) {
         return objects.stream()
                 .map(JsonObject::json)

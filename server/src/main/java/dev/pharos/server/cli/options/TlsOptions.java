@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Certificates for a node that {@code --server} names; curl has the same options. */
+/**
+ * The TLS options for a node that is selected with {@code --server}. They have the same names as in
+ * curl.
+ */
 public final class TlsOptions {
     private static final String CA = "--cacert";
     private static final String CERTIFICATE = "--cert";
@@ -19,24 +22,26 @@ public final class TlsOptions {
     @Option(
             names = CA,
             paramLabel = "FILE",
-            description = "Certificates that have signed that of the node, for https://.")
+            description =
+                    "The CA certificates that are used to verify the node's certificate over"
+                            + " HTTPS.")
     private Optional<Path> ca = Optional.empty();
 
     @Option(
             names = CERTIFICATE,
             paramLabel = "FILE",
             description =
-                    "Own certificate, for a node that requires one: PEM, or a key store. A password"
-                            + " is read from PHAROS_KEY_PASSWORD.")
+                    "Your client certificate, as a PEM file or a key store, if the node requires"
+                            + " one. Its password is read from PHAROS_KEY_PASSWORD.")
     private Optional<Path> certificate = Optional.empty();
 
     @Option(
             names = KEY,
             paramLabel = "FILE",
-            description = "Private key of that certificate, if it is in another file.")
+            description = "The private key for --cert, if the key is in a separate file.")
     private Optional<Path> key = Optional.empty();
 
-    /** Returns the TLS for a node; empty if no option is given. */
+    /** Returns the TLS settings that the options select, or empty if no TLS option is given. */
     Optional<ClientTls> read() throws IOException {
         if (key.isPresent() && certificate.isEmpty()) {
             throw new IOException(KEY + " needs its certificate (expected: " + CERTIFICATE + ")");
@@ -59,7 +64,10 @@ public final class TlsOptions {
                 "");
     }
 
-    /** Returns the TLS for the node of a data folder, with the certificate that it has issued. */
+    /**
+     * Returns the TLS settings for the node that runs on a data folder. They use the client
+     * certificate that the node has written into that folder.
+     */
     static ClientTls ofOwnNode(Path folder) {
         return new ClientTls(
                 Optional.empty(),

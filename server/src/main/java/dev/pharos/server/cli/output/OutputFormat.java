@@ -12,13 +12,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Output of a command, as text or JSON. */
-@SuppressWarnings("checkstyle:finalClass") // NodeCommand adds the options of the node
+/** Prints the output of a command, as text or as JSON. */
+@SuppressWarnings("checkstyle:finalClass") // NodeCommand extends this class.
 public class OutputFormat {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--json", description = "Print JSON.")
+    @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
 
     public boolean json() {
@@ -33,26 +33,32 @@ public class OutputFormat {
         return spec.commandLine().getErr();
     }
 
-    /** Prints a line unless JSON is wanted. Control characters other than tabs are escaped. */
+    /**
+     * Prints a line, unless {@code --json} is given. Control characters other than tabs are
+     * escaped.
+     */
     public void line(String text) {
         if (!json) {
             out().println(escape(text));
         }
     }
 
-    /** Prints a remark or progress to standard error, escaped likewise. */
+    /**
+     * Prints a warning or a progress message to standard error. Control characters other than tabs
+     * are escaped.
+     */
     public void note(String text) {
         err().println(escape(text));
     }
 
-    /** Prints the result as an object, if JSON is wanted. */
+    /** Prints the result as a JSON object if {@code --json} is given. */
     public void result(Consumer<JsonWriter> members) {
         if (json) {
             print(members);
         }
     }
 
-    /** Prints a table unless JSON is wanted. */
+    /** Prints a table, unless {@code --json} is given. */
     public void table(TextTable table) {
         if (!json) {
             table.print(out());

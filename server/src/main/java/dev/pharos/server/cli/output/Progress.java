@@ -3,7 +3,7 @@ package dev.pharos.server.cli.output;
 import java.io.PrintWriter;
 import java.time.Duration;
 
-/** Prints how far a long task is, in lines that are some seconds apart. Thread: one. */
+/** Prints the progress of a long task, at most once every two seconds. Not thread-safe. */
 public final class Progress {
     private static final long INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
 
@@ -15,7 +15,7 @@ public final class Progress {
         this.out = out;
     }
 
-    /** Begins with another subject. */
+    /** Sets the label for the following progress lines. */
     public Progress of(String next) {
         subject = next;
         return this;

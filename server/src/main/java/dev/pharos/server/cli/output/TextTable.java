@@ -7,13 +7,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Text table whose columns are as wide as their widest cell. Control characters in the cells are
- * escaped, because names come from callers, and would reach the terminal.
+ * A text table whose columns are as wide as their widest cell. Control characters in the cells are
+ * escaped, because the cells contain names from clients and are printed to a terminal.
  */
 public final class TextTable {
     private static final int GAP = 2;
 
-    /** Size of a write. The writer of the terminal would flush after each println. */
+    /** The table is written in blocks of this size, because println would flush after each line. */
     private static final int BLOCK_CHARACTERS = 32_768;
 
     private final List<List<String>> rows = new ArrayList<>();

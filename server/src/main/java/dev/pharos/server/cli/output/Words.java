@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 
-/** Wording that several commands share. */
+/** Formats the names, numbers and times that several commands print. */
 public final class Words {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
@@ -19,7 +19,7 @@ public final class Words {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
-    /** Returns a time in the zone of this machine. */
+    /** Formats a time in the time zone of this machine. */
     public static String time(long epochMillis) {
         return TIME.format(Instant.ofEpochMilli(epochMillis).atZone(ZoneId.systemDefault()));
     }
@@ -29,12 +29,12 @@ public final class Words {
         return key.group() + "/" + key.dataId();
     }
 
-    /** Returns the name of the configuration in an answer. */
+    /** Returns {@code GROUP/DATA_ID} for a configuration in a node's answer. */
     public static String name(JsonObject item) {
         return item.text("groupName", "") + "/" + item.text("dataId", "");
     }
 
-    /** Returns a word of a suggested command so that a shell takes it as it is. */
+    /** Quotes an argument of a suggested command, so that a shell does not change it. */
     public static String quoted(String word) {
         if (Platform.IS_WINDOWS) {
             return word.contains(" ") ? '"' + word + '"' : word;
@@ -44,7 +44,7 @@ public final class Words {
                 : "'" + word.replace("'", "'\\''") + "'";
     }
 
-    /** Returns the words of the command {@code config gray} for a configuration. */
+    /** Returns the command {@code config gray} with the arguments that select a configuration. */
     public static String grayCommand(ConfigKey key) {
         return "config gray "
                 + quoted(key.dataId())

@@ -43,15 +43,17 @@ import picocli.CommandLine.Parameters;
             "  pharos request publish 7 --wait",
             "  pharos request rollback 7",
             "",
-            "PHAROS_USER and PHAROS_PASSWORD say who you are."
+            "To log in, set the environment variables PHAROS_USER and PHAROS_PASSWORD."
         })
 public final class RequestCli {
     private static final String ID = "The number of the request.";
-    private static final String REVISION = "Only if it still has this revision, as show prints it.";
+    private static final String REVISION =
+            "Proceed only if the request still has this revision. Run request show to see the"
+                    + " revision.";
     private static final int NOTE_COLUMNS = 60;
 
     @Command(
-            description = "List the requests that wait, newest first.",
+            description = "List the pending change requests, newest first.",
             footer = {
                 "",
                 "Examples:",
@@ -63,9 +65,11 @@ public final class RequestCli {
             @Option(
                             names = "--namespace",
                             paramLabel = "ID",
-                            description = "Only of this namespace.")
+                            description = "List only the requests of this namespace.")
                     Optional<String> namespace,
-            @Option(names = "--all", description = "Also published, rejected and withdrawn ones.")
+            @Option(
+                            names = "--all",
+                            description = "Also list published, rejected and withdrawn requests.")
                     boolean showsAll)
             throws IOException {
         OpsClient ops = command.ops();
@@ -77,7 +81,8 @@ public final class RequestCli {
             command.line(
                     showsAll
                             ? "there are no requests"
-                            : "no request waits (--all lists the others)");
+                            : "there are no pending requests (--all also lists the closed"
+                                    + " requests)");
             return 0;
         }
         TextTable table =
@@ -100,7 +105,9 @@ public final class RequestCli {
     }
 
     @Command(
-            description = "Show a request: its diffs, its discussion, and what can be done next.",
+            description =
+                    "Show a change request with its diffs, its discussion and the possible next"
+                            + " steps.",
             footer = {"", "Examples:", "  pharos request show 7"})
     int show(@Mixin NodeCommand command, @Parameters(paramLabel = "ID", description = ID) long id)
             throws IOException {
@@ -121,7 +128,9 @@ public final class RequestCli {
     }
 
     @Command(
-            description = "Propose new, changed and removed configurations of one namespace.",
+            description =
+                    "Create a change request that adds, changes or removes configurations in one"
+                            + " namespace.",
             footer = {
                 "",
                 "Examples:",
@@ -137,13 +146,13 @@ public final class RequestCli {
                             names = "--namespace",
                             defaultValue = "",
                             paramLabel = "ID",
-                            description = "Its namespace (public).")
+                            description = "The namespace of the configurations (default: public).")
                     String namespaceId,
             @Option(
                             names = "--note",
                             required = true,
                             paramLabel = "TEXT",
-                            description = "The reason, for the reviewer.")
+                            description = "The reason for the change, which the reviewer will see.")
                     String note,
             @Parameters(paramLabel = "FILE", arity = "0..*", description = RequestFiles.HELP)
                     @Nullable List<String> files)
@@ -165,7 +174,9 @@ public final class RequestCli {
     }
 
     @Command(
-            description = "Add or replace changes of your request; it then needs a new approval.",
+            description =
+                    "Add or replace changes in your request. The request then needs a new"
+                            + " approval.",
             footer = {
                 "",
                 "Examples:",
@@ -175,7 +186,10 @@ public final class RequestCli {
     int revise(
             @Mixin NodeCommand command,
             @Mixin RequestFiles options,
-            @Option(names = "--note", paramLabel = "TEXT", description = "A new note.")
+            @Option(
+                            names = "--note",
+                            paramLabel = "TEXT",
+                            description = "Replace the note of the request.")
                     Optional<String> note,
             @Option(
                             names = "--drop",
@@ -230,7 +244,7 @@ public final class RequestCli {
                             names = "--on",
                             defaultValue = "",
                             paramLabel = "GROUP/DATA_ID[:LINE]",
-                            description = "What the comment refers to.")
+                            description = "The configuration or line that the comment refers to.")
                     String place,
             @Parameters(index = "0", paramLabel = "ID", description = ID) long id,
             @Parameters(index = "1", paramLabel = "TEXT", description = "The comment.") String text)
@@ -243,7 +257,7 @@ public final class RequestCli {
     }
 
     @Command(
-            description = "Approve the request of another user. That does not publish it.",
+            description = "Approve another user's request. Approving does not publish it.",
             footer = {
                 "",
                 "Examples:",
@@ -256,8 +270,9 @@ public final class RequestCli {
                             names = "--revision",
                             paramLabel = "N",
                             description =
-                                    "The revision that you have seen, as show prints it; needed"
-                                            + " once the request has been revised.")
+                                    "The revision that you have reviewed, as printed by request"
+                                            + " show. It is required if the request has been"
+                                            + " revised.")
                     Optional<Integer> revision,
             @Parameters(index = "0", paramLabel = "ID", description = ID) long id,
             @Parameters(
@@ -265,7 +280,7 @@ public final class RequestCli {
                             arity = "0..1",
                             defaultValue = "",
                             paramLabel = "TEXT",
-                            description = "A remark.")
+                            description = "An optional comment.")
                     String text)
             throws IOException {
         OpsClient ops = command.ops();
@@ -289,7 +304,7 @@ public final class RequestCli {
     }
 
     @Command(
-            description = "Reject a request, until its author revises it.",
+            description = "Reject a request. Its author can then revise it.",
             footer = {"", "Examples:", "  pharos request reject 7 'The pool is too large'"})
     int reject(
             @Mixin NodeCommand command,
@@ -299,7 +314,9 @@ public final class RequestCli {
                             arity = "0..1",
                             defaultValue = "",
                             paramLabel = "REASON",
-                            description = "What its author should change.")
+                            description =
+                                    "The reason for the rejection, so that the author knows what to"
+                                            + " change.")
                     String reason)
             throws IOException {
         OpsClient ops = command.ops();
@@ -318,7 +335,9 @@ public final class RequestCli {
     }
 
     @Command(
-            description = "Publish all changes of a request, or none if one is outdated.",
+            description =
+                    "Publish all changes of a request. If any change is outdated, nothing is"
+                            + " published.",
             footer = {"", "Examples:", "  pharos request publish 7 --wait"})
     int publish(
             @Mixin NodeCommand command,
@@ -337,9 +356,9 @@ public final class RequestCli {
 
     @Command(
             description = {
-                "Undo a published request as a whole.",
-                "In a protected namespace this only makes a request that needs an approval; the"
-                        + " exit code is then 1."
+                "Undo all changes of a published request.",
+                "In a protected namespace, this command only creates a new request that needs an"
+                        + " approval. The exit code is then 1."
             },
             footer = {"", "Examples:", "  pharos request rollback 7 --wait"})
     int rollback(
@@ -370,13 +389,14 @@ public final class RequestCli {
     }
 
     @Command(
-            description = "Give the contents of a request to some clients first.",
+            description =
+                    "Release the contents of a request to selected clients first (a gray release).",
             footer = {
                 "",
                 "Examples:",
                 "  pharos request gray 7 --address 10.0.0.5,10.0.0.6 --wait",
                 "  pharos request gray 7 --percent 25",
-                "  pharos request publish 7            for all; ends the gray release",
+                "  pharos request publish 7            publish for all clients",
                 "  pharos request gray 7 --stop"
             })
     int gray(
@@ -390,7 +410,7 @@ public final class RequestCli {
         Map<String, String> form = gray.rule();
         if (form.isEmpty() && !gray.stops()) {
             throw new IOException(
-                    "for which clients? (expected: --percent N, --address IP or --stop)");
+                    "no clients are selected (expected: --percent N, --address IP or --stop)");
         }
         form.putAll(seen(revision));
         OpsClient ops = command.ops();

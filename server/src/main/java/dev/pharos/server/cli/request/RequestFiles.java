@@ -17,21 +17,31 @@ import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Options that name the removals of a request, and how its files are read. */
+/**
+ * The options that list the configurations that a request removes, and control how its files are
+ * read.
+ */
 final class RequestFiles {
-    /** Help for the files, whose position differs between the commands. */
-    static final String HELP = "A file whose name is the data ID, or [GROUP/]DATA_ID=FILE.";
+    /**
+     * The help text for the file arguments. Each command declares these arguments itself, because
+     * their position differs.
+     */
+    static final String HELP =
+            "A file with the new content. Its name is used as the data ID. To choose another data"
+                    + " ID, write [GROUP/]DATA_ID=FILE.";
 
     @Option(
             names = "--group",
             paramLabel = "NAME",
-            description = "Group of names without one (DEFAULT_GROUP).")
+            description =
+                    "The group for data IDs that are given without a group (default:"
+                            + " DEFAULT_GROUP).")
     private Optional<String> group = Optional.empty();
 
     @Option(
             names = "--remove",
             paramLabel = "[GROUP/]DATA_ID",
-            description = "Remove this configuration; may be repeated.")
+            description = "Remove this configuration. You can repeat this option.")
     private List<String> removed = new ArrayList<>();
 
     @Mixin private ForceOption force = new ForceOption();
@@ -41,15 +51,15 @@ final class RequestFiles {
     /** The files that {@link #edits} has read. */
     private final Map<ConfigKey, Path> read = new HashMap<>();
 
-    /** Returns the parameters for {@code --force}. Order: after {@link #edits}. */
+    /** Returns the request parameters for {@code --force}. Call this after {@link #edits}. */
     Map<String, String> forced() throws IOException {
         return force.parameters(read.keySet(), read);
     }
 
     /**
-     * Returns the edits for files and removals.
+     * Returns one edit for each file and each removal.
      *
-     * @param known the configurations that the request has already
+     * @param known the configurations that are already in the request
      */
     List<Edit> edits(OpsClient ops, Namespace namespace, List<String> files, List<ConfigKey> known)
             throws IOException {
@@ -60,7 +70,7 @@ final class RequestFiles {
             String name =
                     equals < 0 ? String.valueOf(file.getFileName()) : one.substring(0, equals);
             if (one.equals("-")) {
-                throw new IOException("standard input has no name (expected: DATA_ID=-)");
+                throw new IOException("standard input needs a data ID (expected: DATA_ID=-)");
             }
             ConfigKey key = key(namespace, name, known);
             read.put(key, file);
@@ -68,7 +78,8 @@ final class RequestFiles {
         }
         for (String name : removed) {
             ConfigKey key = key(namespace, name, known);
-            // The node would leave it out, and the request would lack a removal that was meant.
+            // Rejects the removal of a missing configuration. The node would silently skip it, so a
+            // mistyped name would go unnoticed.
             if (new StoredConfigs(ops).find(key).isEmpty()) {
                 throw new IOException("--remove: there is no configuration " + key);
             }
@@ -77,7 +88,10 @@ final class RequestFiles {
         return edits;
     }
 
-    /** Without a group, a name means the configuration that the request has with this data ID. */
+    /**
+     * Resolves a name to a configuration. If no group is given and the request already has a
+     * configuration with this data ID, the name refers to that configuration.
+     */
     ConfigKey key(Namespace namespace, String name, List<ConfigKey> known) throws IOException {
         int slash = name.indexOf('/');
         if (slash >= 0) {

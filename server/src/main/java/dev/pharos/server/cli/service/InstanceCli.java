@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Base of the commands that change one instance of a service. */
+/** The base class of the commands that change one instance of a service. */
 abstract sealed class InstanceCli implements Callable<Integer> {
     private static final Pattern ADDRESS = Pattern.compile("\\[?(.+?)]?:([0-9]{1,5})");
     private static final String INSTANCE = "/v3/admin/ns/instance";
@@ -41,13 +41,21 @@ abstract sealed class InstanceCli implements Callable<Integer> {
             names = "--cluster",
             defaultValue = "DEFAULT",
             paramLabel = "NAME",
-            description = "The column CLUSTER of service show.")
+            description =
+                    "The cluster of the instance, as printed by service show (default: DEFAULT).")
     private String cluster = "";
 
-    /** Result of a command, as a word for JSON and as a sentence. */
+    /**
+     * The result of a command. {@code outcome} is a single word for the JSON output, and {@code
+     * message} is the text output.
+     */
     record Result(String outcome, String message, int exitCode) {}
 
-    /** Changes an instance, which {@code place} names as parameters of a request. */
+    /**
+     * Changes an instance.
+     *
+     * @param place the request parameters that identify the instance
+     */
     abstract Result change(OpsClient ops, Map<String, String> place, JsonObject instance)
             throws IOException;
 
@@ -101,7 +109,7 @@ abstract sealed class InstanceCli implements Callable<Integer> {
         return result.exitCode();
     }
 
-    /** Returns another command for the same instance. */
+    /** Returns the command line that runs another subcommand on the same instance. */
     String command(OpsClient ops, String verb) {
         return ops.command(
                 String.join(
@@ -128,10 +136,11 @@ abstract sealed class InstanceCli implements Callable<Integer> {
         var _ = ops.node().object(ops.node().put(INSTANCE + "/partial", place));
     }
 
-    /** Command {@code service disable}. */
     @Command(
             name = "disable",
-            description = "Stop calls to an instance, also if it registers again.",
+            description =
+                    "Stop clients from calling an instance. It stays disabled even if it registers"
+                            + " again.",
             footer = {"", "Examples:", "  pharos service disable orders 10.0.0.7:8080"})
     static final class Disable extends InstanceCli {
         @Override
@@ -145,7 +154,6 @@ abstract sealed class InstanceCli implements Callable<Integer> {
         }
     }
 
-    /** Command {@code service enable}. */
     @Command(
             name = "enable",
             description = "Let clients call a disabled instance again.",
@@ -159,7 +167,6 @@ abstract sealed class InstanceCli implements Callable<Integer> {
         }
     }
 
-    /** Command {@code service deregister}. */
     @Command(
             name = "deregister",
             description = "Remove an instance, unless a gRPC client owns it.",

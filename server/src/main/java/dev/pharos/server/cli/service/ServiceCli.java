@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Command {@code service}: lists services, and shows their instances and what became of them. */
+/** The command {@code service}, which lists services and shows their instances and history. */
 @Command(
         name = "service",
         description = "List services, show their instances and history, and disable instances.",
@@ -109,14 +109,17 @@ public final class ServiceCli {
             instances(hosts).print(command.out());
             if (hasGrpcOwner(node, parameters, hosts)) {
                 command.note(
-                        "pharos: note: instances of gRPC clients stay after a deregistration over"
-                                + " HTTP; pharos service disable stops calls to them");
+                        "pharos: note: instances of gRPC clients cannot be deregistered over HTTP;"
+                                + " use pharos service disable to stop calls to them");
             }
         }
         return 0;
     }
 
-    /** Asks about the first ephemeral instances. Returns false if the caller has not logged in. */
+    /**
+     * Returns whether a gRPC client owns one of the instances. Only the first page of the cluster
+     * of the first ephemeral instance is checked. Returns false if the caller has not logged in.
+     */
     private static boolean hasGrpcOwner(
             NodeClient node, Map<String, String> service, List<JsonObject> hosts)
             throws IOException {
@@ -135,7 +138,8 @@ public final class ServiceCli {
 
     @Command(
             description =
-                    "Show what has happened to the instances of a service, and why; newest first.",
+                    "Show what has happened to the instances of a service, and why. The newest"
+                            + " events come first.",
             footer = {
                 "",
                 "Examples:",
@@ -179,7 +183,7 @@ public final class ServiceCli {
         return 0;
     }
 
-    /** Events that {@code history} asks for. */
+    /** The options that select the events for {@code history}. */
     static final class EventQuery {
         @Parameters(paramLabel = "SERVICE")
         private String service = "";
@@ -193,14 +197,14 @@ public final class ServiceCli {
         @Option(
                 names = "--address",
                 paramLabel = "IP[:PORT]",
-                description = "Only the instances at this address.")
+                description = "Show only the instances at this address.")
         private String address = "";
 
         @Option(
                 names = "--last",
                 defaultValue = "50",
                 paramLabel = "N",
-                description = "Number of events; 50 by default.")
+                description = "The number of events to show (default: 50).")
         private int last;
 
         Map<String, String> parameters() {
@@ -220,7 +224,8 @@ public final class ServiceCli {
 
     @Command(
             description =
-                    "Find the instances at an address in all namespaces, and why others are gone.",
+                    "Find the instances at an address in all namespaces. Also show the instances"
+                            + " that were removed from that address, and why.",
             footer = {
                 "",
                 "Examples:",
@@ -251,7 +256,9 @@ public final class ServiceCli {
                     .println(
                             "pharos: no instance is at "
                                     + address
-                                    + (gone.isEmpty() ? ", and no event tells of one" : " now"));
+                                    + (gone.isEmpty()
+                                            ? ", and no removal is recorded for that address"
+                                            : " now"));
         } else {
             foundTable(found).print(command.out());
         }
@@ -263,7 +270,9 @@ public final class ServiceCli {
         }
         if (isTruncated) {
             command.err()
-                    .println("pharos: instances that are gone may be left out; narrow the address");
+                    .println(
+                            "pharos: the list of removed instances may be incomplete; narrow the"
+                                    + " address");
         }
         warnOfSilent(command, silent);
         return status;
@@ -304,7 +313,7 @@ public final class ServiceCli {
         return target.node()
                 .object(path, parameters)
                 .object("data")
-                .orElseThrow(() -> new IOException("the answer has no data"));
+                .orElseThrow(() -> new IOException("the node sent an answer without data"));
     }
 
     private static void warnOfSilent(OutputFormat format, List<String> silent) {
@@ -331,7 +340,9 @@ public final class ServiceCli {
         return instance.text("ip", "") + ":" + instance.text("port", "");
     }
 
-    /** Asks the API v2, whose refusals have codes. */
+    /**
+     * Returns whether the service does not exist. Uses the v2 API, because its errors have codes.
+     */
     private static boolean isMissing(NodeClient node, Map<String, String> service)
             throws IOException {
         return node.find("/v2/ns/service", service).isMissingService();

@@ -21,36 +21,44 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Our own tables: {@code pharos_change} has a row for each command, and {@code pharos_state} the
- * newest revision. A writer locks that row until it commits, so revisions rise in the order of the
- * commits and have no gaps.
+ * Reads and writes the two tables that order all changes. {@code pharos_change} has one row for
+ * each command, and {@code pharos_state} has a row with the newest revision.
+ *
+ * <p>A writer locks that row until it commits. So revisions increase in commit order and have no
+ * gaps.
  */
 public record ChangeLog(CommandCodec codec) {
-    /** Commands stay this long, for nodes that were away. */
+    /** Commands are kept for this many hours, so that a disconnected node can catch up. */
     private static final int KEPT_HOURS = 2;
 
-    /** Row of {@code pharos_state} that exists once a data folder was copied. */
+    /**
+     * The id of the row in {@code pharos_state} that records that a data folder has been imported.
+     */
     private static final int TAKEN_OVER = 2;
 
-    /** Row of {@code pharos_state} with the number of the last history row that was copied. */
+    /**
+     * The id of the row in {@code pharos_state} that holds the number of the last imported history
+     * row.
+     */
     private static final int COPIED_HISTORY = 3;
 
     private static final int DELETED_AT_ONCE = 1_000;
 
-    /** Position in the log: the newest revision, and the operation that made it. */
+    /** A position in the log: the newest revision, and the id of the operation that created it. */
     public record Position(long revision, Optional<UUID> operation) {}
 
-    /** Position in the log of the database with this id. */
+    /** A position in the log, together with the id of the database that it was read from. */
     public record Observed(long databaseId, Position position) {}
 
     /**
-     * Locked end of the log.
+     * The end of the log, read while it is locked.
      *
-     * @param nowMillis time of the database, in whole seconds as its columns are
+     * @param nowMillis the current time of the database, rounded to whole seconds like its time
+     *     columns
      */
     public record Head(long revision, long nowMillis) {}
 
-    /** One command. */
+    /** One entry of the change log. */
     public record Change(UUID operation, ConfigCommand command, CommitStamp stamp) {}
 
     /** Returns the position at the end of the log. */
@@ -59,14 +67,15 @@ public record ChangeLog(CommandCodec codec) {
     }
 
     /**
-     * Returns the newest revision with the operation of {@code revision}, which shows whether the
-     * database still has the change that a node applied last.
+     * Returns the newest revision, together with the operation id that is stored for the given
+     * revision. A node uses this to check that the database still has the last change that the node
+     * applied.
      */
     public Observed check(Session session, long revision) throws SQLException {
         return observe(session, Long.toString(revision));
     }
 
-    /** Returns the operations of all revisions from this one on that the log still has. */
+    /** Returns the operation id of each revision in the log, starting with {@code first}. */
     public Map<Long, UUID> operations(Session session, long first) throws SQLException {
         Map<Long, UUID> all = new HashMap<>();
         session.each(
@@ -76,7 +85,7 @@ public record ChangeLog(CommandCodec codec) {
         return all;
     }
 
-    /** Returns the oldest revision that the log still has; 0 if it is empty. */
+    /** Returns the oldest revision in the log, or 0 if the log is empty. */
     public long oldest(Session session) throws SQLException {
         return session.number("SELECT MIN(revision) FROM pharos_change");
     }
@@ -110,7 +119,9 @@ public record ChangeLog(CommandCodec codec) {
                 (Object) bytes(operation));
     }
 
-    /** Returns whether the configurations of a data folder have been copied. */
+    /**
+     * Returns whether the configurations of a data folder have been imported into this database.
+     */
     public boolean hasTakenOver(Session session) throws SQLException {
         return session.hasRows("SELECT id FROM pharos_state WHERE id = " + TAKEN_OVER);
     }
@@ -123,13 +134,16 @@ public record ChangeLog(CommandCodec codec) {
         session.commit();
     }
 
-    /** Returns the last history row that was copied from a data folder; 0 if there is none. */
+    /**
+     * Returns the number of the last history row that was imported from a data folder, or 0 if
+     * there is none.
+     */
     public long copiedHistory(Session session) throws SQLException {
         return session.findNumber("SELECT revision FROM pharos_state WHERE id = " + COPIED_HISTORY)
                 .orElse(0L);
     }
 
-    /** Marks all history rows as copied from a data folder. */
+    /** Records that all existing history rows were imported from a data folder. */
     public void rememberCopiedHistory(WriteBatch batch) {
         batch.add(
                 MysqlSql.insertIfAbsent(
@@ -143,7 +157,7 @@ public record ChangeLog(CommandCodec codec) {
         return lock(session, List.of());
     }
 
-    /** As above; runs other queries in the same round trip, once the log is locked. */
+    /** Locks the end of the log, and then runs the other queries in the same round trip. */
     public Head lock(Session session, List<Session.Query> others) throws SQLException {
         List<Head> head = new ArrayList<>();
         List<Session.Query> all = new ArrayList<>();
@@ -165,9 +179,9 @@ public record ChangeLog(CommandCodec codec) {
     }
 
     /**
-     * Adds a command.
+     * Adds a command to the log.
      *
-     * @param written ids of the rows that it writes
+     * @param written the revision of the command and the ids of the rows that it writes
      */
     public void append(
             WriteBatch batch, UUID operation, ConfigCommand command, WrittenChange written) {
@@ -182,7 +196,7 @@ public record ChangeLog(CommandCodec codec) {
                         .with("command", codec.encode(command)));
     }
 
-    /** Replaces a command by one with the same effect. */
+    /** Replaces the stored command of a revision. The new command must have the same effect. */
     public void replace(WriteBatch batch, long revision, ConfigCommand command) {
         batch.add(
                 "UPDATE pharos_change SET command = ?, gmt_create = gmt_create WHERE revision = ?",
@@ -190,19 +204,22 @@ public record ChangeLog(CommandCodec codec) {
                 revision);
     }
 
-    /** Sets the newest revision, before the commit. */
+    /** Sets the newest revision. Call this before the commit. */
     public void advance(WriteBatch batch, long revision) {
         batch.add("UPDATE pharos_state SET revision = ? WHERE id = 1", revision);
     }
 
-    /** Leaves out a revision. All nodes find the gap, and read the tables again. Commits. */
+    /** Skips a revision and commits. Every node then notices the gap and reloads all tables. */
     public void skip(Session session) throws SQLException {
         WriteBatch batch = new WriteBatch();
         advance(batch, lock(session).revision() + 1);
         batch.commit(session);
     }
 
-    /** Writes without a change. Fails: if the database is read-only. */
+    /**
+     * Tests whether the database accepts writes, with an update that changes nothing. Fails if the
+     * database is read-only.
+     */
     public void probe(Session session) throws SQLException {
         List<Long> isWritable =
                 session.send(
@@ -215,7 +232,10 @@ public record ChangeLog(CommandCodec codec) {
         requireWritable(isWritable.getFirst());
     }
 
-    /** An administrator could write to a replica, which its master would never hear of. */
+    /**
+     * Fails if the server is read-only. An administrator account could still write to a replica,
+     * but the master would never receive that change.
+     */
     private static void requireWritable(long isWritable) throws SQLException {
         if (isWritable == 0) {
             throw MysqlErrors.readOnly();
@@ -223,8 +243,8 @@ public record ChangeLog(CommandCodec codec) {
     }
 
     /**
-     * Sets the newest revision to that of the last change, if it is behind, as after the restore of
-     * some tables only. Commits then.
+     * Raises the revision in {@code pharos_state} to the revision of the last logged change, and
+     * commits. The two can differ if only some tables were restored from a dump.
      */
     public void repair(Session session) throws SQLException {
         List<Long> behind =
@@ -245,7 +265,7 @@ public record ChangeLog(CommandCodec codec) {
         void accept(Change change) throws SQLException;
     }
 
-    /** Passes on all changes after a revision, in their order. */
+    /** Passes all changes after the given revision to the consumer, in order. */
     public void after(Session session, long revision, ChangeConsumer consumer) throws SQLException {
         session.each(
                 "SELECT revision, operation_id, config_id, history_id, "
@@ -273,7 +293,7 @@ public record ChangeLog(CommandCodec codec) {
         }
     }
 
-    /** Deletes some old changes. Returns whether there may be more. */
+    /** Deletes a limited number of old changes. Returns whether more old changes may remain. */
     public boolean purge(Session session) throws SQLException {
         String old =
                 "gmt_create < "

@@ -11,16 +11,19 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Random number in {@code pharos_state} by which nodes tell their database from one that was made
- * anew. A dump and a replica carry it along.
+ * A random id in {@code pharos_state}, which lets nodes distinguish their database from a newly
+ * created database. Dumps and replicas have the same id as their source.
  *
- * @param id {@link #NONE} until a node of this release has written to the database
- * @param predecessor id whose nodes an operator has told to follow this database
+ * @param id the id, which is {@link #NONE} until a node of this release has written to the database
+ * @param predecessor the id of the database that this database replaces by an operator's decision
  */
 public record DatabaseIdentity(long id, OptionalLong predecessor) {
     public static final long NONE = 0;
 
-    /** Rows of {@code pharos_state}; earlier releases ignore them. */
+    /**
+     * The id of the row in {@code pharos_state} that holds the database id. Earlier releases ignore
+     * this row and the predecessor's row.
+     */
     static final int ID_ROW = 4;
 
     private static final int PREDECESSOR_ROW = 5;
@@ -37,20 +40,28 @@ public record DatabaseIdentity(long id, OptionalLong predecessor) {
                 predecessor == null ? OptionalLong.empty() : OptionalLong.of(predecessor));
     }
 
-    /** Gives the database an id, unless another node was faster. Commits. */
+    /**
+     * Gives the database an id and commits. If another node has already set an id, that id is kept.
+     */
     public static void assign(Session session) throws SQLException {
         session.update(MysqlSql.insertIfAbsent(ROW), ID_ROW, randomId());
         session.commit();
     }
 
-    /** Returns whether an operator has told the nodes that know {@code knownId} to follow. */
+    /**
+     * Returns whether an operator has declared this database to be the successor of the database
+     * with {@code knownId}.
+     */
     public boolean succeeds(long knownId) {
         return id != knownId && predecessor.equals(OptionalLong.of(knownId));
     }
 
     /**
-     * Tells the nodes that know {@code knownId} to follow this database, whatever it lacks. Another
-     * id stays, because nodes without data may follow it already.
+     * Declares this database to be the successor of the database with {@code knownId}. Nodes then
+     * accept it even if data is missing.
+     *
+     * <p>If this database already has a different id, it keeps that id, because nodes without data
+     * may already be using it.
      */
     public void succeed(WriteBatch batch, long knownId) {
         String set = "INSERT INTO " + ROW + MysqlSql.replacing(List.of("revision"));

@@ -7,14 +7,17 @@ import dev.pharos.server.storage.mysql.MysqlSql;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Row of {@code pharos_state} with the {@link PublicationReceipt}; earlier releases ignore it. */
+/**
+ * The row of {@code pharos_state} that holds the {@link PublicationReceipt}. Earlier releases
+ * ignore it.
+ */
 public final class ReceiptRow {
 
     private static final int ID = 6;
 
     private ReceiptRow() {}
 
-    /** Reads the receipt. Order: while the change log is locked. */
+    /** Reads the receipt. Call this only while the change log is locked. */
     public static PublicationReceipt read(Session session) throws SQLException {
         return session
                 .query(

@@ -17,10 +17,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The table {@code pharos_safeguard}. It is created when the first safeguard is stored, so an
- * account that may not create tables needs it only then.
+ * The table {@code pharos_safeguard}. It is created only when the first safeguard is stored, so
+ * installations without safeguards do not need it. This helps if the database account may not
+ * create tables.
  *
- * @param refusal returns why this node may not use the database now
+ * @param refusal supplies the reason why this node may not use the database now, if there is one
  */
 public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refusal)
         implements SafeguardStore {
@@ -34,7 +35,7 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
         return inSession(
                 session -> {
                     Set<Safeguard> found = new HashSet<>();
-                    // Rows of unknown kinds are left out; a later release may write them.
+                    // Ignores rows of unknown kinds, which a later release may have written.
                     if (exists(session)) {
                         session.each(
                                 "SELECT kind, namespace_id FROM pharos_safeguard",
@@ -106,7 +107,7 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
                                             + connector.place()
                                             + " failed: "
                                             + MysqlErrors.message(e),
-                                    "try again when it works"));
+                                    "try again when the database is available"));
         }
     }
 }

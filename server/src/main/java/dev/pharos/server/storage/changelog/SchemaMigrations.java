@@ -9,14 +9,17 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Creates and upgrades our own tables, by numbered scripts that run once each. The tables of Nacos
- * stay as they are.
+ * Creates and upgrades Pharos' own tables with numbered scripts, each of which runs once. It never
+ * changes Nacos' tables.
  */
 public final class SchemaMigrations {
     private static final String LOCK = "pharos tables";
     private static final int LOCK_SECONDS = 20;
 
-    /** Statements of each script. A node may die between two of them, and the next one repeats. */
+    /**
+     * The statements of each script. They must be safe to repeat: if a node dies in the middle of a
+     * script, the next node runs the whole script again.
+     */
     private static final List<List<String>> SCRIPTS =
             List.of(
                     List.of(
@@ -28,9 +31,10 @@ public final class SchemaMigrations {
     private SchemaMigrations() {}
 
     /**
-     * Runs the scripts that are missing.
+     * Runs the scripts that have not run yet.
      *
-     * @throws IOException if the account may not; the message has the statements
+     * @throws IOException if the account may not create tables; the message contains the statements
+     *     for an administrator to run
      */
     public static void create(Session session, TableColumns columns)
             throws SQLException, IOException {
@@ -52,12 +56,12 @@ public final class SchemaMigrations {
         }
     }
 
-    /** Returns whether our tables are there, in any version. */
+    /** Returns whether Pharos' tables exist, in any version. */
     public static boolean hasRun(Session session, TableColumns columns) throws SQLException {
         return script(session, columns) > 0;
     }
 
-    /** Returns whether no script is missing. */
+    /** Returns whether all scripts have run. */
     public static boolean isComplete(Session session, TableColumns columns) throws SQLException {
         return script(session, columns) >= SCRIPTS.size();
     }
@@ -88,8 +92,8 @@ public final class SchemaMigrations {
             throw new IOException(
                     "the account may not create tables in the database: "
                             + MysqlErrors.message(e)
-                            + " (expected: an administrator runs these statements there, then start"
-                            + " again)\n\n"
+                            + " (have an administrator run the following statements, then start the"
+                            + " node again)\n\n"
                             + String.join(";\n\n", SCRIPTS.get(script))
                             + ";\n",
                     e);

@@ -5,10 +5,10 @@ import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.server.storage.connection.RowId;
 
 /**
- * Result of a command, whose statements are in a batch.
+ * The result of a command whose SQL statements have been added to a batch.
  *
- * @param id id of the configuration or gray release
- * @param row id of the history row
+ * @param id the id of the configuration or gray release
+ * @param row the id of the history row
  */
 public record WrittenChange(
         ConfigOutcome outcome, long revision, RowId id, RowId row, long atMillis) {
@@ -20,7 +20,10 @@ public record WrittenChange(
         return outcome instanceof ConfigOutcome.Refused;
     }
 
-    /** Returns the numbers of the change. Order: after the commit. */
+    /**
+     * Returns the revision, ids and time of the change. Call this after the commit, because new ids
+     * are unknown until then.
+     */
     public CommitStamp stamp() {
         return new CommitStamp(revision, id.value(), row.value(), atMillis);
     }

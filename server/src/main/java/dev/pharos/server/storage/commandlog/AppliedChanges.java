@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Changes that this node has applied last, with which it finds out what a database has lost that
- * went back in time. Thread: one at a time.
+ * Remembers the latest changes that this node has applied. If the database goes back to an earlier
+ * state, this shows which changes it has lost. Not thread-safe.
  */
 final class AppliedChanges {
     private static final int KEPT_MAX = 1_000;
@@ -23,14 +23,14 @@ final class AppliedChanges {
     private record Applied(long revision, UUID operation, String target) {}
 
     /**
-     * Changes that are no longer in the database.
+     * A range of changes that are no longer in the database.
      *
-     * @param first first revision
-     * @param last last revision that this node had applied
-     * @param targets configurations and namespaces that they had changed, the last ten
+     * @param first the first lost revision
+     * @param last the last revision that this node had applied
+     * @param targets the last ten configurations and namespaces that the lost changes had modified
      */
     record Lost(long first, long last, List<String> targets) {
-        /** Returns the revisions in words. */
+        /** Returns the range of revisions as text for a message. */
         String revisions() {
             return first == last ? "revision " + last : "revisions " + first + " to " + last;
         }
@@ -57,8 +57,8 @@ final class AppliedChanges {
     /**
      * Returns the changes that the database no longer has.
      *
-     * @param applied newest revision that this node has applied
-     * @param present newest revision of the database
+     * @param applied the newest revision that this node has applied
+     * @param present the newest revision in the database
      */
     Optional<Lost> lost(Session session, ChangeLog changes, long applied, long present)
             throws SQLException {

@@ -27,15 +27,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the state in memory equal to the database: it applies the changes of all nodes in the order
- * of their revisions, and reads all tables where the change log does not reach back far enough.
+ * Keeps the state in memory in sync with the database. It applies the changes of all nodes in
+ * revision order. If the change log no longer has the changes that are needed, it reloads all
+ * tables.
  *
- * <p>Thread: the log's, except where noted.
+ * <p>The methods must be called on the thread of {@link DatabaseLog}, unless they are marked as
+ * thread-safe.
  */
 public final class ChangeApplier {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
 
-    /** After a refused reload, the next one waits this many times as long as the reading took. */
+    /**
+     * After a refused reload, the node pauses before it tries again. The pause is the duration of
+     * the refused reload times this factor.
+     */
     private static final int RELOAD_PAUSE_FACTOR = 4;
 
     private static final long BATCH_BYTES_MAX = 12 << 20;
@@ -49,7 +54,10 @@ public final class ChangeApplier {
     private CompletableFuture<?> settled = CompletableFuture.completedFuture(null);
     private final AppliedChanges recent = new AppliedChanges();
 
-    /** Copy from the disk, until the database was read. */
+    /**
+     * The copy that was read from this node's disk. It is dropped once the database has been
+     * loaded.
+     */
     private volatile Optional<ConfigState.Snapshot> copy = Optional.empty();
 
     private volatile boolean servesCopy;
@@ -62,7 +70,8 @@ public final class ChangeApplier {
     /**
      * A committed change.
      *
-     * @param reply of the caller at this node; completed by others if nobody waits
+     * @param reply the future that the caller on this node waits for, or an unused future if there
+     *     is no such caller
      */
     record Committed(ChangeLog.Change change, CompletableFuture<ConfigOutcome> reply) {}
 
@@ -78,29 +87,37 @@ public final class ChangeApplier {
         this.lostChanges = new LostChangesReport(runtime, dependencies.findings());
     }
 
-    /** Reads the copy on the disk, against which the database is compared. Order: first. */
+    /**
+     * Reads the copy on the disk, with which the database is compared later. Call this before any
+     * other method.
+     */
     void readCopy(LocalCopy file) {
         try {
             Optional<LocalCopy.Saved> saved = file.load();
             copy = saved.map(LocalCopy.Saved::state);
             saved.ifPresent(one -> guard.know(one.databaseId()));
         } catch (IOException e) {
-            LOG.warn("the copy of the configurations cannot be read: {}", e.getMessage());
+            LOG.warn(
+                    "cannot read this node's local copy of the configurations: {}", e.getMessage());
         }
     }
 
-    /** Serves the copy, unless the database was read meanwhile. Thread: any. */
+    /** Starts to serve the local copy, unless the database has already been loaded. Thread-safe. */
     synchronized void serveCopy() {
         if (copy.isPresent()) {
             dependencies.replica().restore(copy.get()).toCompletableFuture().join();
             servesCopy = true;
             LOG.warn(
-                    "{} configurations are served from this node's copy, which may be old",
+                    "{} configurations are served from this node's local copy, which may be out of"
+                            + " date",
                     copy.get().views().size());
         }
     }
 
-    /** Continues on a new connection. */
+    /**
+     * Catches up with the database on a new connection, or loads all tables if this is the first
+     * connection.
+     */
     void open(Session session, TableColumns columns) throws SQLException {
         if (isCurrent()) {
             tables = Optional.of(Tables.open(session, columns));
@@ -112,7 +129,10 @@ public final class ChangeApplier {
         guard.release();
     }
 
-    /** Returns the tables as they were seen last. Order: after {@link #open}. */
+    /**
+     * Returns the tables, with the columns that they had when they were last read. Call this after
+     * {@link #open}.
+     */
     Tables tables() {
         return tables.orElseThrow();
     }
@@ -122,18 +142,18 @@ public final class ChangeApplier {
         ChangeLog.Observed now = changes.check(session, applied.revision());
         boolean isLevel = now.position().equals(applied) && guard.isKnown(now.databaseId());
         if (isLevel) {
-            guard.know(now.databaseId()); // the database may just have got its id
+            guard.know(now.databaseId()); // The database may have been given its id just now.
         } else if (now.databaseId() != guard.knownId() || isLost(session, now.position())) {
             load(session);
         } else {
             catchUp(session, now.position().revision());
         }
-        session.rollback(); // ends the snapshot of the transaction
+        session.rollback(); // Ends the transaction, so that the next query sees new data.
     }
 
     /**
-     * Returns whether the change that was applied last is no longer there, other than by the
-     * regular deletion of old ones.
+     * Returns whether the database has lost the last change that this node applied. The regular
+     * purge of old changes does not count as a loss.
      */
     private boolean isLost(Session session, ChangeLog.Position now) throws SQLException {
         if (now.revision() < applied.revision()) {
@@ -146,10 +166,14 @@ public final class ChangeApplier {
             return true;
         }
         long oldest = changes.oldest(session);
-        return oldest > 0 && oldest <= applied.revision(); // a dump empties the log for a moment
+        // An empty log is not a loss, because loading a dump empties the log for a moment.
+        return oldest > 0 && oldest <= applied.revision();
     }
 
-    /** Applies all changes up to a revision that the transaction can see. */
+    /**
+     * Applies all changes up to the given revision, which must be visible to the current
+     * transaction.
+     */
     void catchUp(Session session, long revision) throws SQLException {
         if (revision > applied.revision()) {
             Batch batch = new Batch();
@@ -161,7 +185,10 @@ public final class ChangeApplier {
         }
     }
 
-    /** Changes of other nodes that are applied together, so that readers see a change set whole. */
+    /**
+     * Collects changes of other nodes and applies them together, so that readers never see only
+     * part of a change set.
+     */
     private final class Batch {
         private final List<Committed> next = new ArrayList<>();
         private long bytes;
@@ -183,7 +210,10 @@ public final class ChangeApplier {
         }
     }
 
-    /** Applies commands with the next revisions, in as few batches as possible. */
+    /**
+     * Applies commands in as few batches as possible. Their revisions must directly follow the last
+     * applied revision.
+     */
     void apply(List<Committed> commands) {
         for (int from = 0; from < commands.size(); from += CommitHandler.APPLYING_MAX) {
             List<Committed> batch =
@@ -231,12 +261,18 @@ public final class ChangeApplier {
                                 one.reply())));
     }
 
-    /** Completes when all commands passed on so far are applied. */
+    /**
+     * Returns a future that completes when all commands that were handed over so far have been
+     * applied.
+     */
     CompletableFuture<?> settled() {
         return settled;
     }
 
-    /** Replaces the state by that of the tables. Fails: also if the guard refuses them. */
+    /**
+     * Replaces the state in memory with the contents of the tables. Fails if the {@link
+     * ReloadGuard} refuses the reload.
+     */
     private synchronized void load(Session session) throws SQLException {
         long sinceNanos = runtime.nanos();
         if (refusedReload.isPresent() && sinceNanos - nextReloadNanos < 0) {
@@ -288,7 +324,7 @@ public final class ChangeApplier {
         copy = Optional.empty();
     }
 
-    /** Returns the changes that this node has served, and that the database no longer has. */
+    /** Returns the changes that this node has served but that the database no longer has. */
     private Optional<AppliedChanges.Lost> lost(Session session, ConfigState.Snapshot served)
             throws SQLException {
         long revision = served.counters().revision();
@@ -299,15 +335,16 @@ public final class ChangeApplier {
     }
 
     /**
-     * Returns the state that this node serves, or would serve without the database. Thread: any.
+     * Returns the state that this node serves. Before the database is loaded, this is the local
+     * copy. Thread-safe.
      */
     public ConfigState.Snapshot served() {
         return copy.orElseGet(() -> dependencies.replica().snapshot().toCompletableFuture().join());
     }
 
     /**
-     * Returns whether this node has served the configurations of a database, now or before its
-     * start.
+     * Returns whether this node has ever served configurations from a database, in this run or an
+     * earlier run.
      */
     boolean hasFollowed() {
         return isCurrent()
@@ -315,28 +352,31 @@ public final class ChangeApplier {
                         .isPresent();
     }
 
-    /** Returns the id of the database that the state is from. Thread: any. */
+    /** Returns the id of the database that the state came from. Thread-safe. */
     synchronized long databaseId() {
         return guard.knownId();
     }
 
-    /** Returns whether the state is that of the database or of a copy. Thread: any. */
+    /**
+     * Returns whether the node has a state to serve, from the database or from the local copy.
+     * Thread-safe.
+     */
     boolean hasState() {
         return servesCopy || isCurrent();
     }
 
-    /** Returns whether the database was read. Thread: any. */
+    /** Returns whether the database has been loaded at least once. Thread-safe. */
     boolean isCurrent() {
         return loads > 0;
     }
 
-    /** Returns the change that was applied last. Thread: any; never blocks. */
+    /** Returns the position of the last applied change. Thread-safe, and never blocks. */
     ClusterStore.Position position() {
         ChangeLog.Position last = applied;
         return new ClusterStore.Position(guard.knownId(), last.revision(), last.operation());
     }
 
-    /** Returns how often all tables were read. Thread: any. */
+    /** Returns how many times all tables have been loaded. Thread-safe. */
     int loads() {
         return loads;
     }

@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Checks that the database that this node is connected to is the cluster's store. It only reads, so
- * a node with a wrong URL leaves nothing in that database.
+ * Checks that this node is connected to the same database as the rest of the cluster. The check
+ * only reads, so a node with a wrong URL writes nothing into the wrong database.
  *
- * <p>Thread: the log's.
+ * <p>Must be called on the thread of {@link DatabaseLog}.
  */
 final class ClusterStoreCheck {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -40,9 +40,9 @@ final class ClusterStoreCheck {
     }
 
     /**
-     * Checks a new connection. Fails: if this node must not use the database.
+     * Checks a new connection, and fails if this node must not use the database.
      *
-     * @param served the configurations that this node serves, for the finding
+     * @param served supplies the configurations that this node serves, which the finding describes
      */
     void require(Session session, TableColumns columns, Supplier<ConfigState.Snapshot> served)
             throws SQLException {
@@ -57,7 +57,7 @@ final class ClusterStoreCheck {
     }
 
     /**
-     * Repeats the check once a second.
+     * Repeats the check if a second has passed since the last check.
      *
      * @param applied the last change that this node has read from the database
      */
@@ -72,13 +72,17 @@ final class ClusterStoreCheck {
         cluster.compare(database);
         Optional<Fault.Unavailable> refusal = cluster.refusal();
         if (refusal.isPresent()) {
-            guard.release(); // its finding would advise a write-back into the wrong database
+            // Withdraws the guard's finding, which would advise a write-back into the wrong
+            // database.
+            guard.release();
             throw new ReloadRefusedException(refusal.get().cause(), refusal.get().remedy());
         }
     }
 
     private boolean contains(Session session, ClusterStore.Position position) throws SQLException {
-        session.rollback(); // an earlier snapshot may be older than the member's report
+        // Starts a new transaction, because the current snapshot may be older than the member's
+        // report.
+        session.rollback();
         try {
             DatabaseIdentity identity = DatabaseIdentity.read(session);
             if (identity.id() != position.databaseId()) {

@@ -25,9 +25,11 @@ import java.sql.SQLException;
 import java.util.function.BiConsumer;
 
 /**
- * Contents in the database, and in this node's copy of it. Current versions are replaced by a
- * command, which all nodes follow; the history and the change log beside it, to keep the lock
- * short.
+ * Gives access to the contents in the database and in this node's local copy, so that they can be
+ * encrypted or decrypted.
+ *
+ * <p>Current versions are replaced by a command, which all nodes apply. The history and the change
+ * log are rewritten in a separate transaction, so that the log is locked only briefly.
  */
 record DatabaseContents(
         DatabaseLog log, Connector connector, ChangeLog changes, LocalCopyWriter copy)
@@ -83,7 +85,7 @@ record DatabaseContents(
                 });
     }
 
-    /** Returns a command of the change log with another form of its contents. */
+    /** Returns the command with the mapping applied to all contents in it. */
     private static ConfigCommand map(ConfigCommand command, ContentMapping mapping) {
         return switch (command) {
             case Publish publish when publish.key().isCipher() ->
@@ -110,15 +112,16 @@ record DatabaseContents(
         await(log.barrier());
         if (!copy.save()) {
             throw FaultException.unavailable(
-                    "this node's copy of the configurations is not written yet",
-                    "Pharos tries again by itself");
+                    "this node has not yet written its local copy of the configurations",
+                    "Pharos retries automatically");
         }
     }
 
     private void run(Work work) {
         try (Session session = connector.open()) {
-            // Without locks on the gaps between rows, so that new history can be written meanwhile.
-            // InnoDB refuses writes under READ COMMITTED if binlog_format is STATEMENT.
+            // Uses READ COMMITTED to avoid gap locks, so that other writers can add history rows at
+            // the same time. This is skipped if binlog_format is STATEMENT, because InnoDB then
+            // refuses writes under READ COMMITTED.
             if (!session.query(MysqlSql.BINLOG_FORMAT, row -> row.text(2)).contains("STATEMENT")) {
                 session.update(MysqlSql.READ_COMMITTED);
             }
@@ -127,8 +130,11 @@ record DatabaseContents(
             work.in(session);
         } catch (SQLException e) {
             throw FaultException.unavailable(
-                    "the database " + connector.place() + " refuses: " + MysqlErrors.message(e),
-                    "Pharos tries again by itself");
+                    "the database "
+                            + connector.place()
+                            + " reports an error: "
+                            + MysqlErrors.message(e),
+                    "Pharos retries automatically");
         }
     }
 }

@@ -59,26 +59,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Log of commands for configurations and namespaces that a database orders. One thread writes the
- * commands of this node in groups, and applies those of all nodes in the order of their revisions.
+ * The command log for configurations and namespaces, in which the database decides the order. A
+ * single thread writes this node's commands in groups, and applies the commands of all nodes in
+ * revision order.
  */
 public final class DatabaseLog implements DatabaseStore {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
     private static final Fault STOPPING =
-            new Fault.Unavailable("this node is stopping", "try another one");
+            new Fault.Unavailable("this node is stopping", "try another node");
 
-    /** Time between two attempts to connect. */
+    /** The pause between two attempts to connect. */
     private static final Duration RETRY = Duration.ofMillis(500);
 
     private static final Duration WATCH = Duration.ofMillis(100);
 
     /**
-     * Time that the caller of a change that was sent waits while the database is silent. Clients
-     * wait for 3 s.
+     * How long a caller waits for a change that was already sent, if the database does not answer.
+     * It is shorter than the clients' timeout of 3 s.
      */
     private static final Duration SILENT_MAX = Duration.ofMillis(2500);
 
-    /** Trouble with the database becomes a finding after it has lasted for this many checks. */
+    /** A database problem becomes a finding after it has lasted for this many checks. */
     private static final int LASTING_CHECKS = 2;
 
     private static final Duration START_MAX = Duration.ofMinutes(2);
@@ -87,10 +88,13 @@ public final class DatabaseLog implements DatabaseStore {
     private final NodeRuntime runtime;
     private final Dependencies dependencies;
 
-    /** Address that the thread of the log uses or tries. */
+    /** Connects to the address that the log's thread is currently using or trying. */
     private final Connector connector;
 
-    /** Address that has taken writes last, for all others. */
+    /**
+     * Connects to the address that most recently accepted a write. All other components use this
+     * connector.
+     */
     private final Connector writable;
 
     private final DatabaseStatus status;
@@ -116,15 +120,17 @@ public final class DatabaseLog implements DatabaseStore {
     private volatile Optional<ChangeHints> hints = Optional.empty();
     private final AtomicLong hintsReceived = new AtomicLong();
 
-    /** Number of hints whose changes have been read. */
+    /** The number of received hints whose changes this node has already read. */
     private volatile long hintsFollowed;
 
     private volatile IntConsumer connectionListener = _ -> {};
 
-    /** Whether the server of the present connection has taken a write. */
+    /** Whether a write has succeeded on the current connection. */
     private boolean hasWritten;
 
-    /** Whether that server has become read-only since. */
+    /**
+     * Whether the server has become read-only after a successful write on the current connection.
+     */
     private boolean isDemoted;
 
     private volatile boolean closed;
@@ -166,13 +172,16 @@ public final class DatabaseLog implements DatabaseStore {
                         () -> status.finding().stream().toList());
     }
 
-    /** Starts to read the database in the background, see {@link #awaitState}. */
+    /**
+     * Creates the log and starts to load the database in the background. {@link #awaitState} waits
+     * for the result.
+     */
     public static DatabaseLog open(
             NodeRuntime runtime, StorageSettings settings, Dependencies dependencies) {
         DatabaseLog log = new DatabaseLog(runtime, settings, dependencies);
         dependencies.cluster().watch(log::progress);
-        // Not a virtual thread: each of the many short waits for the database would cost two more
-        // switches of threads.
+        // Uses a platform thread. On a virtual thread, each of the many short waits for the
+        // database would cost two more thread switches.
         runtime.loop("database").execute(log::run);
         log.watchTimer.startNow(runtime, WATCH, log::watch);
         log.switchOver.start();
@@ -185,7 +194,7 @@ public final class DatabaseLog implements DatabaseStore {
             opened.get(START_MAX.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-        } catch (TimeoutException _) { // it goes on in the background
+        } catch (TimeoutException _) { // The loading continues in the background.
         } catch (ExecutionException e) {
             throw new IOException(StageFailures.cause(e).getMessage(), e);
         }
@@ -279,13 +288,16 @@ public final class DatabaseLog implements DatabaseStore {
             throws IOException {
         boolean isEmpty = former.views().isEmpty() && former.namespaces().isEmpty();
         if (!copy.exists() && !isEmpty) {
-            if (!applier.isCurrent()) { // the import would take the database for empty
+            // The import would wrongly assume that the database is empty.
+            if (!applier.isCurrent()) {
                 throw new IOException(
                         "the data folder has "
                                 + former.views().size()
                                 + " configurations that must be copied into the database first, and"
                                 + " "
-                                + refusal().map(Fault::message).orElse("it has not been read yet"));
+                                + refusal()
+                                        .map(Fault::message)
+                                        .orElse("the database has not been read yet"));
             }
             new DataFolderImport(former, bodies, policy)
                     .copyTo(this, writable, dependencies.replica(), changes);
@@ -298,7 +310,6 @@ public final class DatabaseLog implements DatabaseStore {
         copy.start();
     }
 
-    /** Waits a moment for commands in progress. */
     @Override
     public void close() {
         closed = true;
@@ -321,19 +332,22 @@ public final class DatabaseLog implements DatabaseStore {
                 applier.position(), isLoaded, applier.isCurrent() && !status.hasFailed());
     }
 
-    /** Refuses what waits. */
+    /** Refuses all queued commands and all pending barriers. */
     private void refuse(Fault why) {
         queue.refuse(why);
         barriers.fail(why);
     }
 
-    /** Refuses what waits while the database does not answer. */
+    /**
+     * Fails the waiting callers if the database is unavailable or too slow. Runs on a timer,
+     * because the log's thread may be blocked.
+     */
     private void watch() {
         status.refusal().ifPresent(this::refuse);
         writer.giveUp(sentMax(), runtime.nanos());
     }
 
-    /** Returns how long the caller of a change that was sent waits for its outcome. */
+    /** Returns how long a caller may wait for the outcome of a change that was already sent. */
     private Duration sentMax() {
         if (status.hasFailed()) {
             return SILENT_MAX;
@@ -342,8 +356,8 @@ public final class DatabaseLog implements DatabaseStore {
     }
 
     private void run() {
-        Map<String, Exception> reasons = new TreeMap<>(); // by address
-        int failures = 0; // in a row
+        Map<String, Exception> reasons = new TreeMap<>(); // The last failure of each address.
+        int failures = 0; // The number of failures in a row.
         dependencies.copy().ifPresent(applier::readCopy);
         while (!closed && !dependencies.cluster().canDecide()) {
             pause(WATCH);
@@ -358,9 +372,10 @@ public final class DatabaseLog implements DatabaseStore {
                     cycle(session);
                 }
                 if (!closed) {
-                    continue; // a new connection may lead to the new master
+                    continue; // A new connection may lead to the new master.
                 }
-                write(session, queue.take()); // what was submitted before the end
+                // Writes the commands that were submitted before the log was closed.
+                write(session, queue.take());
             } catch (SQLException e) {
                 noteHalfMade(e);
                 reasons.put(connector.place(), e);
@@ -369,9 +384,11 @@ public final class DatabaseLog implements DatabaseStore {
                     break;
                 }
                 reasons.put(connector.place(), e);
-            } catch (RuntimeException e) { // no content of the tables may end the node
+            } catch (RuntimeException e) { // Bad data in the tables must not stop the node.
                 if (!(reasons.put(connector.place(), e) instanceof RuntimeException)) {
-                    LOG.error("the tables cannot be used", e);
+                    LOG.error(
+                            "cannot use the tables of the database because of an unexpected error",
+                            e);
                 }
             } finally {
                 switchOver.disconnected();
@@ -379,11 +396,13 @@ public final class DatabaseLog implements DatabaseStore {
             connector.next();
             failures++;
             if (failures < connector.size() && !closed) {
-                continue; // the next address may be the new master
+                continue; // The next address may be the new master.
             }
-            if (!reasons.isEmpty()) { // otherwise the log was closed
+            // There is no reason if the loop ended because the log was closed.
+            if (!reasons.isEmpty()) {
                 Fault fault = away(reasons);
-                if (failures > connector.size()) { // it was no interruption of one connection
+                // Reconnecting has failed too, so this is more than a single broken connection.
+                if (failures > connector.size()) {
                     writer.refuseUnsent(fault);
                 }
             }
@@ -399,7 +418,8 @@ public final class DatabaseLog implements DatabaseStore {
                 reasons.entrySet().stream()
                         .map(one -> one.getKey() + " takes no writes: " + message(one.getValue()))
                         .collect(Collectors.joining("; "));
-        // Of several addresses, one that refuses the account needs an operator most.
+        // If several addresses have failed, reports the finding that most needs an operator, such
+        // as a refused account.
         FindingKind kind =
                 reasons.values().stream()
                         .map(MysqlErrors::findingOf)
@@ -438,7 +458,8 @@ public final class DatabaseLog implements DatabaseStore {
         SchemaMigrations.create(session, columns);
         session.commit();
         if ((connector.hasOthers() && applier.isCurrent()) || isBehind(session)) {
-            changes.probe(session); // a replica may be behind, and must not replace the state
+            // Fails on a read-only replica, which may be behind and must not replace the state.
+            changes.probe(session);
             session.rollback();
         }
         applier.open(session, columns);
@@ -447,22 +468,24 @@ public final class DatabaseLog implements DatabaseStore {
             session.rollback();
         }
         queue.putBack(writer.open(session));
-        status.begins(); // reading the tables may have taken long
+        status.begins(); // Restarts the timing, because loading the tables may have taken long.
         write(session, List.of());
         scanner.reconnect();
         connectionListener.accept(connector.index());
         opened.complete(null);
     }
 
-    /** Returns whether the database lacks changes that this node serves. */
+    /** Returns whether the database is missing changes that this node already serves. */
     private boolean isBehind(Session session) throws SQLException {
         return changes.end(session).revision() < applier.served().counters().revision();
     }
 
     /**
-     * Only a node that has never followed a database refuses to start on missing tables, or creates
-     * ours. For any other node a dump may be in progress, whose statements would fail on tables
-     * that the node has made.
+     * Checks that the required tables exist.
+     *
+     * <p>A node that has never used a database refuses to start without Nacos' tables, and may
+     * create Pharos' tables. Any other node waits instead, because a dump may be loading. The dump
+     * would fail on tables that the node had created.
      */
     private void requireTables(Session session, TableColumns columns)
             throws SQLException, IOException {
@@ -479,7 +502,8 @@ public final class DatabaseLog implements DatabaseStore {
     }
 
     private void cycle(Session session) throws SQLException {
-        signal.drainPermits(); // signals of finished work would only cause idle queries
+        // Discards the signals of finished work, which would only cause needless queries.
+        signal.drainPermits();
         if (queue.isEmpty() && barriers.isEmpty() && !isHinted() && !closed) {
             pause(poll);
         }
@@ -493,19 +517,22 @@ public final class DatabaseLog implements DatabaseStore {
         }
         write(session, group);
         if (isDemoted) {
-            return; // barriers wait for the changes of the new master
+            return; // Pending barriers must wait for the changes on the new master.
         }
         status.rests();
         hintsFollowed = hinted;
         barriers.complete(applier.settled());
     }
 
-    /** Returns whether another node has announced a change that this one has not read yet. */
+    /** Returns whether another node has announced a change that this node has not read yet. */
     private boolean isHinted() {
         return hintsReceived.get() > hintsFollowed;
     }
 
-    /** Writes a group, or only finds out whether the database takes writes. */
+    /**
+     * Writes a group of commands. If the group is empty, only tests from time to time whether the
+     * database accepts writes.
+     */
     private void write(Session session, List<Submission> group) throws SQLException {
         try {
             if (!group.isEmpty()) {

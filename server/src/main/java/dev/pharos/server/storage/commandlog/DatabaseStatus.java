@@ -12,33 +12,41 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells whether the database takes writes, and if not, why. Thread: any. */
+/** Tracks whether the database accepts writes, and the reason if it does not. Thread-safe. */
 final class DatabaseStatus {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
 
-    /** Time without an answer after which writes are refused. */
+    /** Writes are refused if the database has not answered for this long. */
     private static final Duration SILENCE = Duration.ofMillis(900);
 
-    /** Time for which a successful write shows that the database takes writes. */
+    /** After a successful write, the database is assumed to accept writes for this long. */
     private static final Duration FRESH = Duration.ofSeconds(1);
 
     /**
-     * Time for which writes stay refused after half-made tables were seen: the next ones of a dump
-     * follow, and a row of ours in one of them would make the dump fail.
+     * How long writes stay refused after incomplete tables were seen. A dump may still be loading,
+     * and a row from this node in one of its remaining tables would make the dump fail.
      */
     private static final Duration DUMP_PAUSE = Duration.ofSeconds(5);
 
-    /** Reads get it too, at a node that has no copy of the configurations. */
+    /**
+     * The advice in a refusal. It must also fit reads, which are refused on a node that has no
+     * local copy of the configurations.
+     */
     private static final String REMEDY =
-            "services go on; try again when the database is back, or at another node";
+            "service discovery still works; try again when the database is back, or use another"
+                    + " node";
 
     private static final String PLACE = "database";
 
     private final NodeRuntime runtime;
     private final AtomicReference<Optional<Fault>> refusal =
-            new AtomicReference<>(Optional.of(unavailable("the database is being opened")));
+            new AtomicReference<>(
+                    Optional.of(unavailable("the node is still connecting to the database")));
 
-    /** Finding of {@link #refusal}; absent at first, and if {@code ReloadGuard} reports one. */
+    /**
+     * The finding that explains {@link #refusal}. It is empty at the start, and while {@code
+     * ReloadGuard} reports its own finding.
+     */
     private volatile Optional<Finding> finding = Optional.empty();
 
     private volatile long workedNanos;
@@ -46,7 +54,7 @@ final class DatabaseStatus {
     private volatile boolean waiting;
     private volatile OptionalLong halfMadeNanos = OptionalLong.empty();
 
-    /** Longest time without an answer since {@link #begins}. */
+    /** The longest wait for an answer since the last call of {@link #begins}. */
     private volatile Duration slowest = Duration.ZERO;
 
     DatabaseStatus(NodeRuntime runtime) {
@@ -57,19 +65,19 @@ final class DatabaseStatus {
         return new Fault.Unavailable(cause, REMEDY);
     }
 
-    /** Returns the reason of a database that has not answered for some time. */
+    /** Returns the fault for a database that has not answered for the given time. */
     static Fault silent(Duration time) {
         return unavailable("the database has not answered for " + time.toMillis() + " ms");
     }
 
-    /** The database is asked the first of some questions. */
+    /** Records that a new series of queries starts. */
     void begins() {
         slowest = Duration.ZERO;
         waiting = false;
         asks();
     }
 
-    /** The database is asked something, or has just given a part of its answer. */
+    /** Records that a query was sent, or that a part of an answer has arrived. */
     void asks() {
         Duration silent = silence();
         slowest = silent.compareTo(slowest) > 0 ? silent : slowest;
@@ -77,21 +85,21 @@ final class DatabaseStatus {
         waiting = true;
     }
 
-    /** The database has answered. */
+    /** Records that the database has answered and no query is pending. */
     void rests() {
         waiting = false;
     }
 
     /**
-     * The database takes writes. They are refused nevertheless as long as its answers take so long
-     * that callers would not wait for them.
+     * Records a successful write. Writes stay refused if the database answers so slowly that
+     * callers would time out, or if its tables were incomplete a moment ago.
      */
     void works(String place) {
         if (halfMadeNanos.stream()
                 .anyMatch(seen -> runtime.nanos() - seen < DUMP_PAUSE.toNanos())) {
             fails(
                     FindingKind.DATABASE_UNUSABLE,
-                    place + " takes no writes: its tables were half made a moment ago");
+                    place + " takes no writes: its tables were incomplete a moment ago");
             return;
         }
         if (slowest.compareTo(SILENCE) >= 0) {
@@ -110,27 +118,30 @@ final class DatabaseStatus {
         }
     }
 
-    /** A table was missing or empty, as while a dump is loaded. */
+    /** Records that a table was missing or empty, which happens while a dump is loaded. */
     void sawHalfMadeTables() {
         halfMadeNanos = OptionalLong.of(runtime.nanos());
     }
 
-    /** Returns whether it is time to find out whether the database takes writes. */
+    /** Returns whether it is time to test again whether the database accepts writes. */
     boolean isStale() {
         return refusal.get().isPresent() || runtime.nanos() - workedNanos > FRESH.toNanos();
     }
 
     /**
-     * The database takes no writes.
+     * Records that the database does not accept writes, and returns the fault for callers.
      *
-     * @param reason begins with its address
+     * @param reason the reason, which starts with the address of the database
      */
     Fault fails(FindingKind kind, String reason) {
         finding = Optional.of(kind.at(PLACE, "the database " + reason));
         return refuse(reason, REMEDY);
     }
 
-    /** As above, for a failure that does not end by itself, and has its own finding. */
+    /**
+     * Works like {@link #fails}, but for a failure that needs an operator and already has its own
+     * finding.
+     */
     Fault holds(String reason, String remedy) {
         finding = Optional.empty();
         return refuse(reason, remedy);
@@ -146,8 +157,8 @@ final class DatabaseStatus {
     }
 
     /**
-     * Returns why writes are refused now. An answer that came late does not make the database
-     * quick: until {@link #works} decides, the longest silence counts.
+     * Returns why writes are refused now. A late answer does not end the refusal: the longest wait
+     * keeps counting until {@link #works} is called.
      */
     Optional<Fault> refusal() {
         Optional<Fault> known = refusal.get();
@@ -158,7 +169,7 @@ final class DatabaseStatus {
                 : Optional.of(silent(longest));
     }
 
-    /** Returns what an operator can do about the refusal, if there is one. */
+    /** Returns the finding that explains the current refusal to an operator, if there is one. */
     Optional<Finding> finding() {
         if (hasFailed()) {
             return finding;
@@ -172,12 +183,17 @@ final class DatabaseStatus {
                                         PLACE, silent.with(SILENCE.toMillis())));
     }
 
-    /** Returns whether the database is known to take no writes, other than by its silence. */
+    /**
+     * Returns whether a failure has been recorded. A database that is only slow to answer does not
+     * count.
+     */
     boolean hasFailed() {
         return refusal.get().isPresent();
     }
 
-    /** Returns the time since the last sign of the database; zero if it has answered. */
+    /**
+     * Returns how long the node has been waiting for the database, or zero if no query is pending.
+     */
     Duration silence() {
         return waiting ? Duration.ofNanos(runtime.nanos() - askedNanos) : Duration.ZERO;
     }

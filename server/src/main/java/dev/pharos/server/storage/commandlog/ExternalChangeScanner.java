@@ -20,26 +20,35 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds changes that others have made in the tables: a Nacos on the same database, or an operator.
- * It then leaves out a revision, so all nodes read the tables again and notify their clients. The
- * rows of others are never written.
+ * Detects changes that were made directly in the tables, by a Nacos on the same database or by an
+ * operator. It then skips a revision, which makes all nodes reload the tables and notify their
+ * clients. It never modifies the changed rows.
  *
- * <p>One node scans at a time; the others wait for its lock. Thread: one at a time; blocks.
+ * <p>A database lock ensures that only one node scans at a time. The methods block the caller.
  */
 final class ExternalChangeScanner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    /** Time after which a removal is confirmed: a dump empties tables for a moment. */
+    /**
+     * The delay before a second scan confirms that rows are missing. Loading a dump empties the
+     * tables for a moment.
+     */
     private static final Duration CONFIRMATION = Duration.ofSeconds(5);
 
-    /** Scans in a row that may disagree, as they do while somebody keeps deleting rows. */
+    /**
+     * The maximum number of consecutive scans that may find different rows missing before the
+     * tables are reloaded anyway. This happens while somebody keeps deleting rows.
+     */
     private static final int UNCONFIRMED_MAX = 3;
 
-    /** Interval of scans that compare contents. */
+    /** The interval between scans that compare the full contents. */
     private static final Duration CONTENT_INTERVAL = Duration.ofMinutes(30);
 
-    /** Size of all contents up to which each scan compares their lengths. Unit: bytes. */
+    /**
+     * Each scan also compares the lengths of the contents if their total size is at most this many
+     * bytes.
+     */
     private static final long LENGTHS_MAX = 64 << 20;
 
     private static final String LOCK = "pharos scan";
@@ -52,7 +61,7 @@ final class ExternalChangeScanner implements AutoCloseable {
     private volatile Optional<Session> session = Optional.empty();
     private volatile boolean isSessionOutdated;
 
-    /** Items that the last scan did not find in the tables. */
+    /** The items that the last scan did not find in the tables. */
     private Set<TableComparison.Item> missing = Set.of();
 
     private int unconfirmedScans;
@@ -73,7 +82,7 @@ final class ExternalChangeScanner implements AutoCloseable {
         this.changes = changes;
     }
 
-    /** Scans from now on. */
+    /** Starts the periodic scans. */
     synchronized void start() {
         runtime.after(
                 missing.isEmpty() ? INTERVAL : CONFIRMATION,
@@ -86,22 +95,26 @@ final class ExternalChangeScanner implements AutoCloseable {
                 });
     }
 
-    /** Makes the next scan open a new connection, as the log has done. Thread: any. */
+    /**
+     * Makes the next scan open a new connection. The log calls this after it has reconnected.
+     * Thread-safe.
+     */
     void reconnect() {
         isSessionOutdated = true;
     }
 
-    /** Scans once, unless another node does the scans. */
+    /** Scans once, unless another node holds the scan lock. */
     synchronized void scan() {
         try {
             if (lead()) {
                 scan(session.orElseThrow());
             }
-        } catch (SQLException | CompletionException e) { // the database is away: the log tells it
-            LOG.debug("no scan for changes of others: {}", e.toString());
+            // The database is unreachable, which the log already reports.
+        } catch (SQLException | CompletionException e) {
+            LOG.debug("skipped the scan for external changes: {}", e.toString());
             giveUp();
-        } catch (RuntimeException e) { // no content of the tables may end the node
-            LOG.error("no scan for changes of others", e);
+        } catch (RuntimeException e) { // Bad data in the tables must not stop the node.
+            LOG.error("the scan for external changes has failed", e);
             giveUp();
         }
     }
@@ -111,12 +124,15 @@ final class ExternalChangeScanner implements AutoCloseable {
         end();
     }
 
-    /** Takes the lock that one node holds for as long as it is connected. */
+    /**
+     * Tries to take the scan lock, and returns whether this node holds it. A node keeps the lock
+     * for as long as it stays connected.
+     */
     private boolean lead() throws SQLException {
         if (session.isPresent() && !isSessionOutdated) {
             return true;
         }
-        end(); // a former master may lack changes
+        end(); // The old connection may lead to a former master, which can be missing changes.
         isSessionOutdated = false;
         Session next = connector.open();
         session = Optional.of(next);
@@ -148,7 +164,9 @@ final class ExternalChangeScanner implements AutoCloseable {
         }
         unconfirmedScans = 0;
         if (differences.hasChanges() || !missing.isEmpty()) {
-            LOG.info("others have changed the tables: all configurations are read again");
+            LOG.info(
+                    "the tables were changed from outside Pharos, so all configurations are"
+                            + " reloaded");
             changes.skip(now);
             missing = Set.of();
         }
@@ -168,8 +186,11 @@ final class ExternalChangeScanner implements AutoCloseable {
     }
 
     /**
-     * Returns the subjects of the changes after one revision, up to another; empty if a revision
-     * was left out, so that the tables were read again. The scan's own transaction cannot see them.
+     * Returns the objects that were changed after the revision {@code first}, up to {@code last}.
+     * The result is empty if a revision was skipped, because the tables have been reloaded in that
+     * case.
+     *
+     * <p>Uses a new connection, because the scan's own transaction cannot see these changes.
      */
     private Optional<Set<Object>> changedBetween(long first, long last) throws SQLException {
         Set<Object> targets = new HashSet<>();

@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 /**
  * Writes groups of commands, each group in one transaction.
  *
- * <p>Thread: the log's, except where noted.
+ * <p>The methods must be called on the thread of {@link DatabaseLog}, unless they are marked as
+ * thread-safe.
  */
 final class GroupWriter {
     private static final int ATTEMPTS_MAX = 5;
@@ -41,16 +42,19 @@ final class GroupWriter {
     private final ChangeLog changes;
     private final DatabaseStatus status;
 
-    /** Commands taken from the queue whose outcome is not known yet. */
+    /** The commands that were taken from the queue and whose outcome is not known yet. */
     private volatile List<Submission> taken = List.of();
 
-    /** Whether some of them may have reached the database. */
+    /** Whether any of the taken commands may have reached the database. */
     private boolean isSent;
 
-    /** Row of the change log, valid once the transaction is committed. */
+    /** A row of the change log. It becomes valid when the transaction is committed. */
     private record Logged(UUID operation, ConfigCommand command, WrittenChange written) {}
 
-    /** Result of a submission: its rows of the change log, or none and the outcome. */
+    /**
+     * The result of a submission. {@code rows} is empty if nothing was written, and the caller then
+     * gets {@code outcome}.
+     */
     private record Result(Submission submission, List<Logged> rows, ConfigOutcome outcome) {}
 
     GroupWriter(ChangeApplier applier, ChangeLog changes, DatabaseStatus status) {
@@ -60,8 +64,10 @@ final class GroupWriter {
     }
 
     /**
-     * Continues on a new connection. Commands that were sent on the broken one are looked up: the
-     * lock waits until its transaction has ended. Returns the commands that were not committed.
+     * Finds out, on a new connection, what happened to the commands that were sent on the broken
+     * connection. It first locks the log, which waits until the old transaction has ended.
+     *
+     * @return the commands that were not committed and should be retried
      */
     List<Submission> open(Session session) throws SQLException {
         List<Submission> lost = new ArrayList<>();
@@ -71,7 +77,8 @@ final class GroupWriter {
                 Optional<Long> revision = changes.find(session, one.operation());
                 if (revision.isPresent()) {
                     one.reply().complete(new ConfigOutcome.Done(revision.get()));
-                } else if (one.hasFailed()) { // it may be what breaks the connections
+                    // No second retry, because this command may be what breaks the connections.
+                } else if (one.hasFailed()) {
                     one.refuse(CONNECTION_LOST);
                 } else {
                     lost.add(one.failed());
@@ -84,8 +91,8 @@ final class GroupWriter {
     }
 
     /**
-     * Answers callers that have waited this long: the outcome is unknown, or nothing was done.
-     * Thread: any.
+     * Fails the callers that have waited for at least the given time. If their commands were
+     * already sent, they are told that the outcome is unknown. Thread-safe.
      */
     synchronized void giveUp(Duration waited, long nowNanos) {
         for (Submission one : taken) {
@@ -99,7 +106,10 @@ final class GroupWriter {
         }
     }
 
-    /** Returns the commands of a transaction that was rolled back, to write them elsewhere. */
+    /**
+     * Returns the commands of a transaction that was rolled back, so that they can be written to
+     * another server.
+     */
     List<Submission> takeBack() {
         List<Submission> all = taken.stream().filter(one -> !one.reply().isDone()).toList();
         taken = List.of();
@@ -124,7 +134,10 @@ final class GroupWriter {
         isSent = false;
     }
 
-    /** Marks commands as sent, unless one of their callers was refused meanwhile. */
+    /**
+     * Marks the commands as sent and returns true. Returns false instead if one of their callers
+     * has already been refused.
+     */
     private synchronized boolean mayBeSent(List<Submission> group) {
         boolean areAwaited = group.stream().noneMatch(one -> one.reply().isDone());
         isSent |= areAwaited;
@@ -132,8 +145,9 @@ final class GroupWriter {
     }
 
     /**
-     * Writes commands and applies them. Fails: if the database refuses all writes, or the
-     * connection is lost; then their outcome is open until {@link #open} or {@link #refuse}.
+     * Writes commands and applies them. Fails if the database refuses all writes or if the
+     * connection is lost. The callers then keep waiting until {@link #open} or {@link #refuse} is
+     * called.
      */
     void write(Session session, List<Submission> group) throws SQLException {
         take(group);
@@ -146,7 +160,10 @@ final class GroupWriter {
         taken = List.of();
     }
 
-    /** Writes a group. If a row is refused, each half is written alone, until only that fails. */
+    /**
+     * Writes a group. If the database rejects a row, the group is split in half repeatedly, until
+     * only the command with that row fails.
+     */
     private void writeAll(Session session, List<Submission> group) throws SQLException {
         if (group.isEmpty()) {
             return;
@@ -200,7 +217,8 @@ final class GroupWriter {
         if (!keys.isEmpty() && transaction.rows().isEmpty()) {
             requireFilled(session);
         }
-        status.rests(); // the time that this node takes now is no silence of the database
+        // The time that this node now spends must not count as waiting for the database.
+        status.rests();
         long revision = head.revision();
         List<Result> results = new ArrayList<>();
         for (Submission one : group) {
@@ -221,7 +239,8 @@ final class GroupWriter {
             session.rollback();
         }
         applier.apply(results.stream().flatMap(GroupWriter::committed).toList());
-        // A caller that is refused then finds at this node what he was refused for.
+        // Refusals are sent only after the earlier changes are applied. So a refused caller can
+        // read the conflicting state on this node.
         var _ =
                 applier.settled()
                         .whenComplete(
@@ -231,7 +250,10 @@ final class GroupWriter {
                                                 .forEach(GroupWriter::answer));
     }
 
-    /** A row that is added between the creation of a table and its filling makes a dump fail. */
+    /**
+     * Fails if config_info is empty although this node serves configurations. A dump is then
+     * probably loading, and a row added now would make the dump fail.
+     */
     private void requireFilled(Session session) throws SQLException {
         if (Tables.isEmpty(session, FormalTable.NAME)
                 && applier.served().views().stream().anyMatch(view -> view.formal().isPresent())) {
@@ -239,7 +261,10 @@ final class GroupWriter {
         }
     }
 
-    /** The caller is answered with the last row, when all are applied. */
+    /**
+     * Returns the committed changes of a submission. The caller's reply is attached to the last
+     * change, so it completes when all changes are applied.
+     */
     private static Stream<ChangeApplier.Committed> committed(Result result) {
         Logged last = result.rows().isEmpty() ? null : result.rows().getLast();
         return result.rows().stream()
@@ -260,7 +285,8 @@ final class GroupWriter {
     }
 
     /**
-     * The change log gets the steps of a change set as commands of their own, each with its ids.
+     * Adds the statements of one submission to the transaction. Each step of a change set is logged
+     * as a separate command with its own ids.
      */
     private Result write(Tables.Transaction to, Submission one, long revision) throws SQLException {
         List<? extends ConfigCommand> commands = List.of(one.command());
@@ -289,8 +315,9 @@ final class GroupWriter {
     }
 
     /**
-     * Returns the command as all nodes apply it. The database has checked an expected md5, and the
-     * age of history is counted by its clock.
+     * Returns the command in the form that all nodes apply. The expected md5 is removed, because it
+     * was already checked against the database. The cutoff time of a history purge is converted to
+     * the database's clock.
      */
     private static ConfigCommand committedForm(ConfigCommand command, long nowMillis) {
         return switch (command) {

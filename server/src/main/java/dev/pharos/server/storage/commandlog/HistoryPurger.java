@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes old history and old changes from the database, in small steps beside the writes of all
- * nodes. Thread: any; blocks.
+ * Deletes old history rows and old changes from the database. It works in small transactions, so
+ * that it does not hold up other writes. Thread-safe. Blocks the caller.
  */
 final class HistoryPurger implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
@@ -39,7 +39,7 @@ final class HistoryPurger implements AutoCloseable {
             repeat(session, () -> history.purge(session, ageMillis));
             repeat(session, () -> changes.purge(session));
         } catch (SQLException e) {
-            LOG.warn("old history stays in the database: {}", MysqlErrors.message(e));
+            LOG.warn("could not delete old history from the database: {}", MysqlErrors.message(e));
         }
     }
 

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the copy of the configurations on the disk of this node, from which it starts while the
- * database is away. Thread: any; blocks.
+ * Keeps a copy of the configurations on this node's disk, so that the node can start while the
+ * database is unreachable. Thread-safe. The methods block the caller.
  */
 final class LocalCopyWriter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
@@ -50,20 +50,21 @@ final class LocalCopyWriter implements AutoCloseable {
         return file.isPresent() && file.get().exists();
     }
 
-    /** Saves now, and changes at regular intervals from then on. */
+    /** Saves the copy now, and then saves it periodically if it has changed. */
     void start() {
         hasStarted = true;
         timer.startNow(runtime, INTERVAL, this::save);
     }
 
-    /** Returns whether the copy is current afterwards. */
+    /** Saves the copy if it has changed. Returns whether the copy is up to date afterwards. */
     synchronized boolean save() {
         if (file.isEmpty() || !hasStarted || !applier.isCurrent()) {
             return file.isEmpty();
         }
         try {
             int loads = applier.loads();
-            long databaseId = applier.databaseId(); // before the state, which may be newer
+            // Reads the id before the state, so that the state is never older than the id.
+            long databaseId = applier.databaseId();
             ConfigState.Snapshot state = replica.snapshot().toCompletableFuture().join();
             Version version = new Version(databaseId, loads, state.counters().revision());
             if (!version.equals(saved)) {
@@ -77,7 +78,7 @@ final class LocalCopyWriter implements AutoCloseable {
         }
     }
 
-    /** Saves the last changes. */
+    /** Stops the timer and saves the copy one last time. */
     @Override
     public void close() {
         timer.close();

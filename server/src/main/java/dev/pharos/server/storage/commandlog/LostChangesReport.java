@@ -7,25 +7,28 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports changes that a database has lost. Thread: any. */
+/** Reports changes that a database has lost. Thread-safe. */
 record LostChangesReport(NodeRuntime runtime, Findings findings) {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
 
-    /** Time in which operators see the finding; nothing else shows that they have. */
+    /**
+     * How long the finding is shown. It expires by time, because the node cannot know when an
+     * operator has seen it.
+     */
     private static final Duration SHOWN = Duration.ofDays(1);
 
     void report(AppliedChanges.Lost lost) {
-        // Findings need no login, so only the log names configurations.
+        // Only the log names the configurations, because findings can be read without a login.
         if (!lost.targets().isEmpty()) {
             LOG.warn(
-                    "the lost {} had last changed: {}",
+                    "the database has lost {}; the most recently affected objects are: {}",
                     lost.revisions(),
                     String.join(", ", lost.targets()));
         }
         show(FindingKind.CHANGES_LOST.at(lost.revisions()));
     }
 
-    /** Reports versions that this node had, and that an operator's decision has left out. */
+    /** Reports that this node has dropped versions because of an operator's decision. */
     void reportDropped(long revision, int configs) {
         show(FindingKind.VERSIONS_DROPPED.at("revision " + revision, configs));
     }

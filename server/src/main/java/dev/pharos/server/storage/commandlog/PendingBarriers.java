@@ -9,14 +9,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Callers that wait until this node has applied all committed changes. Thread: any, except where
- * noted.
+ * Holds the callers that wait until this node has applied all committed changes. Thread-safe,
+ * except for {@link #begin} and {@link #complete}.
  */
 final class PendingBarriers {
     private final ConcurrentLinkedQueue<CompletableFuture<Void>> waiting =
             new ConcurrentLinkedQueue<>();
 
-    /** Barriers that the current read of the change log completes. */
+    /** The barriers that will complete after the current read of the change log. */
     private volatile List<CompletableFuture<Void>> begun = List.of();
 
     CompletionStage<Void> add() {
@@ -29,9 +29,13 @@ final class PendingBarriers {
         return waiting.isEmpty();
     }
 
-    /** Before a look at the change log. Thread: the log's. */
+    /**
+     * Assigns all waiting barriers to the next read of the change log. The log's thread calls this
+     * before that read.
+     */
     void begin() {
-        List<CompletableFuture<Void>> all = new ArrayList<>(begun); // after a failure
+        // Keeps the barriers of an earlier read that has failed.
+        List<CompletableFuture<Void>> all = new ArrayList<>(begun);
         for (CompletableFuture<Void> one = waiting.poll(); one != null; one = waiting.poll()) {
             all.add(one);
         }
@@ -39,8 +43,8 @@ final class PendingBarriers {
     }
 
     /**
-     * After a look at the change log: completes the callers as soon as its changes are applied.
-     * Thread: the log's.
+     * Completes the assigned barriers once the changes that were read have been applied. The log's
+     * thread calls this after it has read the change log.
      */
     void complete(CompletionStage<?> applied) {
         List<CompletableFuture<Void>> all = begun;

@@ -19,11 +19,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Command that a caller waits for.
+ * A command whose caller is waiting for the outcome.
  *
- * @param operation id by which the database is asked whether it has been committed
- * @param sinceNanos when it was submitted
- * @param hasFailed whether a connection broke before it was committed
+ * @param operation a unique id, used to look up whether the database has committed the command
+ * @param sinceNanos the time at which the command was submitted
+ * @param hasFailed whether an earlier attempt to commit the command ended with a broken connection
  */
 record Submission(
         ConfigCommand command,
@@ -34,7 +34,7 @@ record Submission(
 
     private static final String RECEIPT = "the receipt of a change request";
 
-    /** Returns the same submission after a connection broke. */
+    /** Returns a copy that records that the connection broke during an attempt. */
     Submission failed() {
         return new Submission(command, operation, reply, sinceNanos, true);
     }
@@ -43,12 +43,14 @@ record Submission(
         reply.completeExceptionally(new FaultException(fault));
     }
 
-    /** Returns the objects that the command changes; none if it concerns all. */
     List<?> targets() {
         return targets(command);
     }
 
-    /** Returns the objects that a command changes; none if it concerns all. */
+    /**
+     * Returns the objects that a command changes. The list is empty for history cleanups, which
+     * affect all configurations.
+     */
     static List<?> targets(ConfigCommand command) {
         return switch (command) {
             case Step step -> List.of(step.key());

@@ -9,11 +9,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Bounded queue of commands that are not sent to the database yet. Thread: any. */
+/** A bounded queue of the commands that have not been sent to the database yet. Thread-safe. */
 final class SubmissionQueue {
     /**
-     * Commands in one transaction. More would save little, and their round trip on an overloaded
-     * machine would take so long that the database seems to hang.
+     * The maximum number of commands in one transaction. Larger groups would gain little. On an
+     * overloaded machine, they would also take so long that the database would seem to hang.
      */
     private static final int GROUP_MAX = 128;
 
@@ -29,7 +29,7 @@ final class SubmissionQueue {
         this.bytesMax = bytesMax;
     }
 
-    /** Adds a command, or refuses it. */
+    /** Adds a command, or refuses it if the queue is full. */
     void add(Submission one) {
         synchronized (this) {
             if (waiting.size() < max && (waiting.isEmpty() || bytes < bytesMax)) {
@@ -45,7 +45,7 @@ final class SubmissionQueue {
         return waiting.isEmpty();
     }
 
-    /** Puts back what {@link #take} returned, in front of the others. */
+    /** Returns commands from {@link #take} to the front of the queue. */
     synchronized void putBack(List<Submission> group) {
         for (Submission one : group.reversed()) {
             waiting.addFirst(one);
@@ -54,8 +54,10 @@ final class SubmissionQueue {
     }
 
     /**
-     * Takes commands for one transaction, in which each changes another object. Commands whose
-     * caller no longer waits are dropped, since the caller was told that nothing was done.
+     * Takes the commands for one transaction. No two of them change the same object.
+     *
+     * <p>A command is dropped if its caller no longer waits, because the caller was told that
+     * nothing was done.
      */
     synchronized List<Submission> take() {
         List<Submission> group = new ArrayList<>();
@@ -79,7 +81,7 @@ final class SubmissionQueue {
         return group;
     }
 
-    /** Refuses all commands that wait. */
+    /** Refuses all queued commands. */
     void refuse(Fault fault) {
         List<Submission> all;
         synchronized (this) {
@@ -90,7 +92,7 @@ final class SubmissionQueue {
         all.forEach(one -> one.refuse(fault));
     }
 
-    /** Returns whether {@code command} is a change of memory only. */
+    /** Returns whether the command changes only this node's memory, and not the database. */
     static boolean isLocal(ConfigCommand command) {
         return command instanceof ConfigCommand.TrimHistory;
     }

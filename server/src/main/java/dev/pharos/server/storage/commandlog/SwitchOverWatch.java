@@ -10,11 +10,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Notices that the address of the database leads to another writable server now. A proxy or a DNS
- * name sends only new connections to a new master, so the log's connection would stay with the old
- * master for as long as that one runs.
+ * Detects that the database address now leads to a different writable server. A proxy or a DNS name
+ * sends only new connections to a new master. Without this check, the log would stay connected to
+ * the old master for as long as that server runs.
  *
- * <p>Thread: any; the checks run as tasks, and block.
+ * <p>Thread-safe. The checks run as blocking background tasks.
  */
 final class SwitchOverWatch implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(3);
@@ -37,19 +37,19 @@ final class SwitchOverWatch implements AutoCloseable {
         }
     }
 
-    /** Creates a watch on the address that this connector of the log uses. */
+    /** Creates a watch on the address that the log's connector currently uses. */
     SwitchOverWatch(NodeRuntime runtime, Connector connector) {
         this.runtime = runtime;
         this.connector = connector;
     }
 
-    /** Notes the log's new connection. */
+    /** Records which server the log's new connection leads to. */
     void connected(Session session) throws SQLException {
         connected = Optional.of(Server.of(session));
         hasSwitched = false;
     }
 
-    /** Notes that the log's connection is closed. */
+    /** Records that the log's connection is closed. */
     void disconnected() {
         connected = Optional.empty();
     }
@@ -59,7 +59,7 @@ final class SwitchOverWatch implements AutoCloseable {
         return hasSwitched;
     }
 
-    /** Checks at regular intervals from now on. */
+    /** Starts the periodic checks. */
     void start() {
         timer.start(runtime, INTERVAL, runtime.tasks(), () -> connected.ifPresent(this::check));
     }
@@ -71,7 +71,8 @@ final class SwitchOverWatch implements AutoCloseable {
                 hasSwitched = true;
             }
         } catch (SQLException _) {
-            // The log keeps the connection that it has, and reports it if that fails too.
+            // Ignores the failure. The log keeps its connection, and reports a problem if that
+            // connection fails too.
         }
     }
 

@@ -11,10 +11,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Time zone of a {@code datetime} column, which stores none. Times of another zone than the
- * database's are converted here, because many servers know no zones by name.
+ * The time zone in which a {@code datetime} column is interpreted. The column itself stores no
+ * zone.
  *
- * @param zone absent: that of the database
+ * <p>If the zone differs from the database's zone, times are converted in Java, because many
+ * servers do not know zones by name.
+ *
+ * @param zone the zone, or empty for the database's zone
  */
 public record ColumnZone(Optional<ZoneId> zone) {
     public static final ColumnZone OF_DATABASE = new ColumnZone(Optional.empty());
@@ -22,12 +25,12 @@ public record ColumnZone(Optional<ZoneId> zone) {
     private static final DateTimeFormatter TEXT =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
 
-    /** Returns the expression that selects a column for {@link #millis}. */
+    /** Returns the SQL expression that selects a column in the form that {@link #millis} reads. */
     public String select(String column) {
         return zone.isEmpty() ? MysqlSql.seconds(column) : MysqlSql.secondsInUtc(column);
     }
 
-    /** Returns a selected time; 0 if there is none. Unit: milliseconds since 1970. */
+    /** Reads a selected time, in milliseconds since 1970. Returns 0 if the column is null. */
     public long millis(ResultRow row, int column) throws SQLException {
         long millis = row.millis(column);
         if (zone.isEmpty() || millis <= 0) {
@@ -39,7 +42,7 @@ public record ColumnZone(Optional<ZoneId> zone) {
                 .toEpochMilli();
     }
 
-    /** Returns the expression that stands for a time, whose parameter is {@link #value}. */
+    /** Returns the SQL placeholder for a time. Bind the result of {@link #value} to it. */
     public String place() {
         return zone.isEmpty() ? MysqlSql.TIME_OF_SECONDS : "?";
     }

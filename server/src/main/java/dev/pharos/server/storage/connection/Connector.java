@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Opens connections to the database. If it has several addresses, the next one is tried after a
- * failure. Thread: any; blocks.
+ * Opens connections to the database. If the database has several addresses, the caller can switch
+ * to the next address after a failure. Thread-safe. Opening a connection blocks.
  */
 public final class Connector {
 
@@ -24,7 +24,10 @@ public final class Connector {
         this(databases, ClusterStore.STANDALONE);
     }
 
-    /** Creates a connector that refuses to connect unless the database is the cluster's store. */
+    /**
+     * Creates a connector that refuses to connect if the rest of the cluster uses a different
+     * store.
+     */
     public Connector(List<StorageSettings.Database> databases, ClusterStore cluster) {
         this.cluster = cluster;
         this.addresses = databases.stream().map(MysqlAddress::new).toList();
@@ -34,7 +37,10 @@ public final class Connector {
         return open(() -> {});
     }
 
-    /** Opens a connection with a transaction, which calls {@code progress} after each answer. */
+    /**
+     * Opens a connection with auto-commit turned off. The session calls {@code progress} after each
+     * answer of the database.
+     */
     public Session open(Runnable progress) throws SQLException {
         Optional<Fault.Unavailable> refusal = cluster.refusal();
         if (refusal.isPresent()) {
@@ -58,7 +64,7 @@ public final class Connector {
         return addresses.size();
     }
 
-    /** Returns the position of the present address in the settings. */
+    /** Returns the index of the current address in the settings. */
     public int index() {
         return current;
     }
@@ -67,17 +73,17 @@ public final class Connector {
         return addresses.size() > 1;
     }
 
-    /** Uses the present address of another connector from now on. */
+    /** Switches to the address that another connector currently uses. */
     public void follow(Connector other) {
         current = other.current;
     }
 
-    /** Uses the next address from now on. */
+    /** Switches to the next address. */
     public void next() {
         current = (current + 1) % addresses.size();
     }
 
-    /** Returns the present address, for messages. */
+    /** Returns the current address, for use in messages. */
     public String place() {
         return addresses.get(current).place();
     }

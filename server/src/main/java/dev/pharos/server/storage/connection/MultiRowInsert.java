@@ -7,8 +7,8 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows with the same columns for one table. One statement writes many of them, which costs the
- * database a third of a statement for each.
+ * Collects rows with the same columns, and inserts many of them with one statement. This costs the
+ * database about a third as much as one statement for each row.
  */
 final class MultiRowInsert {
     private final String head;
@@ -17,17 +17,17 @@ final class MultiRowInsert {
     private final List<RowId> ids = new ArrayList<>();
 
     /**
-     * Creates an empty list.
+     * Creates an insert without rows.
      *
-     * @param head statement up to the values
-     * @param tail statement after the values
+     * @param head the part of the statement before the values
+     * @param tail the part of the statement after the values
      */
     MultiRowInsert(String head, String tail) {
         this.head = head;
         this.tail = tail;
     }
 
-    /** Returns the beginning of the statement for such a row. */
+    /** Returns the start of an INSERT statement for the columns of this row. */
     static String head(String table, Row row) {
         return "INSERT INTO " + table + " (" + String.join(", ", row.values().keySet()) + ")";
     }
@@ -36,7 +36,7 @@ final class MultiRowInsert {
         rows.add(row);
     }
 
-    /** Adds a row, and returns the id that the database will give to it. */
+    /** Adds a row, and returns a placeholder for the id that the database will generate. */
     RowId addNew(Row row) {
         RowId id = RowId.unknown();
         rows.add(row);
@@ -45,13 +45,17 @@ final class MultiRowInsert {
     }
 
     /**
-     * Statement for some of the rows.
+     * A statement that inserts some of the rows.
      *
-     * @param ids ids that the database gives to them; empty if they have theirs
+     * @param ids the ids that the database will generate, or an empty list if no generated ids are
+     *     needed
      */
     record Part(WriteBatch.Statement statement, List<RowId> ids) {}
 
-    /** Returns the statements, each at most this long unless a single row is longer. */
+    /**
+     * Splits the rows into statements of at most {@code bytesMax} bytes. A larger row gets a
+     * statement of its own.
+     */
     List<Part> parts(long bytesMax) {
         List<Part> parts = new ArrayList<>();
         int from = 0;
@@ -84,7 +88,10 @@ final class MultiRowInsert {
                 ids.isEmpty() ? List.of() : ids.subList(from, to));
     }
 
-    /** Returns the text that stands for a value, and adds the value if it is a parameter. */
+    /**
+     * Returns the SQL text for a value. If the text is a placeholder, adds its parameter to {@code
+     * values}.
+     */
     private static String place(@Nullable Object value, List<@Nullable Object> values) {
         switch (value) {
             case Row.Time(long millis, ColumnZone zone) -> {

@@ -9,20 +9,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 
-/** Settings of the connection pool, with which former versions are read. */
+/** The settings of the connection pool that is used to read former versions. */
 public final class PoolSettings {
     private static final String TIMEOUT_MILLIS = "1000";
     private static final String SIZE = "4";
 
-    /** Properties that follow from the address, or belong to the driver of MySQL. */
+    /**
+     * The pool properties that are ignored, because they come from the database address or are
+     * specific to MySQL's driver.
+     */
     private static final List<String> GIVEN =
             List.of("driverClassName", "jdbcUrl", "username", "password", "dataSourceClassName");
 
     private PoolSettings() {}
 
     /**
-     * Returns the settings of the pool for one address. Fails: {@code IllegalArgumentException} if
-     * the value of a property is invalid.
+     * Returns the pool configuration for one address. Throws {@code IllegalArgumentException} if a
+     * property has an invalid value.
      */
     public static HikariConfig of(StorageSettings settings, StorageSettings.Database database) {
         Properties properties = new Properties();
@@ -42,12 +45,16 @@ public final class PoolSettings {
             HikariConfig config = new HikariConfig(properties);
             config.setDataSource(new PooledDataSource(address));
             return config;
-        } catch (RuntimeException e) { // the library has no type for it
+            // HikariCP has no specific exception type for an invalid property.
+        } catch (RuntimeException e) {
             throw new IllegalArgumentException("db.pool.config: " + e.getMessage(), e);
         }
     }
 
-    /** Returns the names that the pool does not know. Nacos ignores them too. */
+    /**
+     * Returns the configured property names that the pool does not know. They are ignored, as in
+     * Nacos.
+     */
     public static List<String> unknown(StorageSettings settings) {
         return settings.pool().keySet().stream()
                 .filter(name -> property(name).isEmpty())
@@ -55,7 +62,10 @@ public final class PoolSettings {
                 .toList();
     }
 
-    /** Returns the property for a name in any spelling that Spring accepts. */
+    /**
+     * Returns the HikariCP property that a name refers to. The name may use any spelling that
+     * Spring accepts.
+     */
     private static Optional<String> property(String written) {
         String plain = written.replaceAll("[-_.]", "");
         return PropertyElf.getPropertyNames(HikariConfig.class).stream()

@@ -2,7 +2,10 @@ package dev.pharos.server.storage.connection;
 
 import java.sql.SQLException;
 
-/** The node does not follow what the database has now, and goes on serving what it has. */
+/**
+ * Thrown when the node refuses to load the current contents of the database. The node keeps serving
+ * its existing state.
+ */
 public final class ReloadRefusedException extends SQLException {
     private static final long serialVersionUID = 1;
 
@@ -11,7 +14,7 @@ public final class ReloadRefusedException extends SQLException {
     /**
      * Creates the exception.
      *
-     * @param cause a sentence about the database, as "it ..."
+     * @param cause a sentence about the database that starts with "it"
      */
     public ReloadRefusedException(String cause, String remedy) {
         super(cause);

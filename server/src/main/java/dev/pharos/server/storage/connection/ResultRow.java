@@ -4,25 +4,28 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/** Row of a result; columns are counted from 1. */
+/** The current row of a query result. Columns are numbered from 1. */
 public record ResultRow(ResultSet result) {
-    /** Returns a text; null as an empty one. */
+    /** Returns the text of a column, or an empty string if it is null. */
     public String text(int column) throws SQLException {
         String text = result.getString(column);
         return text == null ? "" : text;
     }
 
-    /** Returns a text; absent if it is null or empty. */
+    /** Returns the text of a column, or an empty Optional if the text is null or empty. */
     public Optional<String> optional(int column) throws SQLException {
         return Optional.of(text(column)).filter(text -> !text.isEmpty());
     }
 
-    /** Returns a number; null as 0. */
+    /** Returns the number in a column, or 0 if it is null. */
     public long number(int column) throws SQLException {
         return result.getLong(column);
     }
 
-    /** Returns a time that was selected as {@code UNIX_TIMESTAMP}. Unit: milliseconds. */
+    /**
+     * Reads a column that was selected with {@code UNIX_TIMESTAMP}, and returns the time in
+     * milliseconds.
+     */
     public long millis(int column) throws SQLException {
         return Math.round(result.getDouble(column) * 1000);
     }

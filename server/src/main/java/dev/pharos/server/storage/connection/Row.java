@@ -4,11 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Values of a table row by column, in the order in which they were added. */
+/** The values of a table row, keyed by column name, in the order in which they were added. */
 public final class Row {
     private final Map<String, @Nullable Object> values = new LinkedHashMap<>();
 
-    /** Point in time for a column in this zone. */
+    /** A point in time, and the zone of the column that will store it. */
     record Time(long millis, ColumnZone zone) {}
 
     public Row with(String column, @Nullable Object value) {
@@ -20,7 +20,7 @@ public final class Row {
         return with(column, new Time(millis, zone));
     }
 
-    /** Returns a row with the columns of this one, and then those of another. */
+    /** Returns a new row with the columns of this row, followed by the columns of the other row. */
     public Row and(Row other) {
         Row both = new Row();
         both.values.putAll(values);

@@ -3,10 +3,10 @@ package dev.pharos.server.storage.connection;
 import dev.pharos.server.storage.mysql.MysqlSql;
 
 /**
- * Id of a row. The database gives one to a new row, so it is known only after the commit; until
- * then other statements refer to it by an expression.
+ * The id of a row. The database generates the id of a new row, so the node knows it only after the
+ * commit. Until then, other statements refer to it through an SQL expression.
  *
- * <p>Rows that one statement adds have ids at the same distance.
+ * <p>The rows that one statement inserts get evenly spaced ids.
  */
 public final class RowId {
 
@@ -33,25 +33,25 @@ public final class RowId {
     }
 
     /**
-     * Sets where the id is found.
+     * Records how the id can be computed in SQL.
      *
-     * @param firstId expression for the first id of the statement
-     * @param index position of the row in the statement
+     * @param firstId the SQL expression for the first id that the statement generates
+     * @param index the position of this row in the statement
      */
     void locate(String firstId, int index) {
         first = firstId;
         place = index;
     }
 
-    /** Returns the expression for an id that is not known yet. */
+    /** Returns the SQL expression for an id that is not known yet. */
     String expression() {
         if (first.isEmpty()) {
-            throw new IllegalStateException("the row is written later");
+            throw new IllegalStateException("the id of a row is used before the row is inserted");
         }
         return place == 0 ? first : first + " + " + place + " * " + MysqlSql.ID_STEP;
     }
 
-    /** Sets the id, given the first one of the statement. */
+    /** Computes the id from the first id of the statement and the distance between two ids. */
     void resolve(long firstId, long step) {
         value = firstId + place * step;
         isKnown = true;

@@ -15,11 +15,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connection to the database, with the statements that the tables need. Thread: one at a time;
- * blocks.
+ * A connection to the database, with helper methods for running statements. The methods block, and
+ * only one thread may call them at a time.
  */
 public final class Session implements AutoCloseable {
-    /** Rows that the driver keeps in memory; each may have megabytes. More save no round trip. */
+    /**
+     * The number of rows that the driver keeps in memory. A single row may be megabytes large, and
+     * a higher number would not save any round trips.
+     */
     private static final int FETCH_ROWS = 1;
 
     private final Connection connection;
@@ -37,13 +40,13 @@ public final class Session implements AutoCloseable {
         void accept(ResultRow row) throws SQLException;
     }
 
-    /** Query with its values, and the receiver of its rows. */
+    /** A query with its parameters and the consumer of its rows. */
     public record Query(String sql, List<Object> values, RowConsumer consumer) {}
 
     /**
      * Creates a session.
      *
-     * @param progress called after each answer of the database
+     * @param progress a callback that runs after each answer of the database
      */
     public Session(Connection connection, ColumnZone urlZone, Runnable progress) {
         this.urlZone = urlZone;
@@ -56,12 +59,12 @@ public final class Session implements AutoCloseable {
         return urlZone;
     }
 
-    /** Sets how long an answer of the database may take, whatever the URL says. */
+    /** Sets the timeout for answers of the database. It overrides the timeout in the URL. */
     public void waitAtMost(Duration time) throws SQLException {
         connection.setNetworkTimeout(Runnable::run, (int) time.toMillis());
     }
 
-    /** Runs a statement, and returns the number of rows that it found. */
+    /** Runs a statement, and returns the number of rows that it matched. */
     public int update(String sql, @Nullable Object... values) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, Arrays.asList(values));
@@ -71,7 +74,7 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    /** Returns the rows of a query. */
+    /** Runs a query, and returns all its rows. */
     public <T> List<T> query(String sql, RowReader<T> reader, @Nullable Object... values)
             throws SQLException {
         List<T> rows = new ArrayList<>();
@@ -79,7 +82,10 @@ public final class Session implements AutoCloseable {
         return rows;
     }
 
-    /** Passes on the rows of a query one by one, so that they need not fit into memory. */
+    /**
+     * Passes the rows of a query to the consumer one by one, so that they need not all fit into
+     * memory.
+     */
     public void each(String sql, RowConsumer consumer, @Nullable Object... values)
             throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
@@ -95,7 +101,9 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    /** Runs queries in one round trip, and passes on the rows of each. */
+    /**
+     * Runs several queries in one round trip, and passes the rows of each query to its consumer.
+     */
     public void queryTogether(List<Query> queries) throws SQLException {
         String together = queries.stream().map(Query::sql).collect(Collectors.joining(";"));
         try (PreparedStatement statement = connection.prepareStatement(together)) {
@@ -114,8 +122,8 @@ public final class Session implements AutoCloseable {
     }
 
     /**
-     * Sends statements together. Returns the numbers in the row that the last one selects; none if
-     * it is no query.
+     * Sends several statements in one round trip. Returns the numbers that the last query among
+     * them selects, or an empty list if there is no query.
      */
     public List<Long> send(List<WriteBatch.Statement> statements) throws SQLException {
         String together =
@@ -148,7 +156,7 @@ public final class Session implements AutoCloseable {
         return numbers;
     }
 
-    /** Returns the size of the largest statement that the database accepts. Unit: bytes. */
+    /** Returns the size in bytes of the largest statement that the database accepts. */
     long packetMax() throws SQLException {
         if (packetMax == 0) {
             packetMax = number(MysqlSql.PACKET_MAX);
@@ -166,12 +174,12 @@ public final class Session implements AutoCloseable {
         progress.run();
     }
 
-    /** Closes the connection; never waits for the database. */
+    /** Closes the connection without waiting for the database. */
     @Override
     public void close() {
         try {
             connection.abort(Runnable::run);
-        } catch (SQLException _) { // it is closed already
+        } catch (SQLException _) { // The connection is already closed.
         }
     }
 
@@ -187,12 +195,14 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    /** Returns the first number in the first row of a query; empty if there is no row. */
+    /**
+     * Returns the number in the first column of the first row, or empty if the query finds no row.
+     */
     public Optional<Long> findNumber(String sql, @Nullable Object... values) throws SQLException {
         return query(sql, row -> row.number(1), values).stream().findFirst();
     }
 
-    /** Returns the first number of a query that always has a row. */
+    /** Returns the number in the first column of the first row. The query must find a row. */
     public long number(String sql, @Nullable Object... values) throws SQLException {
         return findNumber(sql, values).orElseThrow();
     }
@@ -202,21 +212,21 @@ public final class Session implements AutoCloseable {
     }
 
     /**
-     * Takes a named lock of this database until the session ends. Returns false if another session
-     * has it.
+     * Takes a named lock, which is held until the session ends. Returns false if another session on
+     * this database holds it.
      */
     public boolean tryLock(String name) throws SQLException {
         return number(MysqlSql.TRY_LOCK, name) == 1;
     }
 
-    /** Returns whether the server is not set to read-only. */
+    /** Returns false if the server is set to read-only. */
     public boolean isWritable() throws SQLException {
         return number("SELECT " + MysqlSql.IS_WRITABLE) != 0;
     }
 
     /**
-     * Fails if the server is read-only. An administrator could still write there, but the master
-     * would never get that change.
+     * Fails if the server is read-only. An administrator account could still write to a replica,
+     * but the master would never receive that change.
      */
     public void requireWritable() throws SQLException {
         if (!isWritable()) {

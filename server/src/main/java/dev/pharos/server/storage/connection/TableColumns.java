@@ -9,20 +9,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tables and columns that a database has. They differ between versions of Nacos, and operators
- * often upgrade the server without the tables, so any mixture exists.
+ * The tables and columns that a database actually has. They differ between Nacos versions.
+ * Operators often upgrade Nacos without upgrading the tables, so any mixture can occur.
  */
 public final class TableColumns {
     private static final List<String> REQUIRED =
             List.of("config_info", "his_config_info", "config_tags_relation", "tenant_info");
 
-    /** Length of the column for the encrypted data key since Nacos 2.4. */
+    /** The length that the column for the encrypted data key has had since Nacos 2.4. */
     public static final long KEY_LENGTH = 1024;
 
     private final Map<String, Map<String, Long>> tables = new HashMap<>();
     private final ColumnZone urlZone;
 
-    /** One column; {@code length}: the maximum number of characters. */
+    /** A column of a table. {@code length} is its maximum number of characters. */
     private record Column(String table, String name, long length) {}
 
     private TableColumns(ColumnZone urlZone) {
@@ -50,7 +50,7 @@ public final class TableColumns {
         return all;
     }
 
-    /** Returns why these are not the tables of a Nacos; empty if they are. */
+    /** Returns a message if one of Nacos' required tables is missing, and otherwise empty. */
     public Optional<String> lack() {
         return REQUIRED.stream()
                 .filter(table -> !has(table))
@@ -63,14 +63,18 @@ public final class TableColumns {
                                         + " conf/mysql-schema.sql creates in an empty database)");
     }
 
-    /** Returns the zone of the history and of capacities, whose times every Nacos sends itself. */
+    /**
+     * Returns the time zone for the history and capacity tables. It is the zone in the URL, because
+     * every Nacos version sends these times itself.
+     */
     public ColumnZone urlZone() {
         return urlZone;
     }
 
     /**
-     * Returns the zone of configurations and gray releases. Source: since 2.4.0, Nacos leaves their
-     * times to the database.
+     * Returns the time zone for configurations and gray releases. Since 2.4.0, Nacos lets the
+     * database set their times, so the database's zone applies. Older tables use the zone in the
+     * URL.
      */
     public ColumnZone configZone() {
         boolean isSince24 =
@@ -87,17 +91,19 @@ public final class TableColumns {
         return tables.getOrDefault(table, Map.of()).containsKey(column);
     }
 
-    /** Returns the column, or an expression for a table that lacks it. */
+    /**
+     * Returns the name of the column if the table has it, and otherwise the given SQL expression.
+     */
     public String orElse(String table, String column, String otherwise) {
         return has(table, column) ? column : otherwise;
     }
 
-    /** Returns the maximum number of characters; 0 if there is no such column. */
+    /** Returns the maximum number of characters of a column, or 0 if the column does not exist. */
     public long length(String table, String column) {
         return tables.getOrDefault(table, Map.of()).getOrDefault(column, 0L);
     }
 
-    /** Returns the text, cut to the length of its column. */
+    /** Truncates a text to the maximum length of a column. */
     public String cut(String table, String column, String text) {
         long length = length(table, column);
         return length > 0 && text.length() > length ? text.substring(0, (int) length) : text;

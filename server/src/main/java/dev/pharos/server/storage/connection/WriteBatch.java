@@ -13,15 +13,18 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes of one transaction that are sent together, because each round trip prolongs the time for
- * which the log is locked. The database stops at the first statement that fails.
+ * Collects the changes of one transaction and sends them together, because each round trip keeps
+ * the log locked for longer. The database stops at the first statement that fails.
  *
- * <p>Order: statements that were added as such, then rows that exist, then new rows, and then those
- * that may refer to the ids of new rows. Within each kind the order is open, so a batch changes
- * each row once.
+ * <p>The batch sends plain statements first, then changes of existing rows, then new rows, and
+ * finally the rows that may refer to the ids of new rows. The order within each of these kinds is
+ * undefined, so a batch must change each row at most once.
  */
 public final class WriteBatch {
-    /** Part of the largest packet that is used, because escaped texts are longer. */
+    /**
+     * A packet is filled only up to the maximum size divided by this number, because escaping makes
+     * texts longer.
+     */
     private static final int PACKET_PART = 4;
 
     private final List<Statement> statements = new ArrayList<>();
@@ -29,7 +32,7 @@ public final class WriteBatch {
     private final Map<String, MultiRowInsert> inserted = new LinkedHashMap<>();
     private final Map<String, MultiRowInsert> appended = new LinkedHashMap<>();
 
-    /** Statement with its values. */
+    /** An SQL statement with its parameters. */
     public record Statement(String sql, List<@Nullable Object> values) {
         long bytes() {
             return sql.length() + WriteBatch.bytes(values);
@@ -37,13 +40,13 @@ public final class WriteBatch {
     }
 
     /**
-     * Ids that the database gives to the rows of one statement.
+     * The ids that the database generates for the rows of one statement.
      *
-     * @param first expression for the first one
+     * @param first the SQL expression for the first id
      */
     private record GivenIds(String first, List<RowId> ids) {}
 
-    /** Returns the size of values without the escaping of texts. */
+    /** Returns the size of the values in bytes, before any escaping. */
     static long bytes(Iterable<? extends @Nullable Object> values) {
         long sum = 0;
         for (Object value : values) {
@@ -57,25 +60,28 @@ public final class WriteBatch {
         return sum;
     }
 
-    /** Adds a statement. */
     public void add(String sql, @Nullable Object... values) {
         statements.add(new Statement(sql, Arrays.asList(values)));
     }
 
-    /** Adds a row whose id is needed by appended rows or after the commit. */
+    /**
+     * Inserts a row and returns its future id. Appended rows can refer to that id, and its value is
+     * known after the commit.
+     */
     public RowId insert(String table, Row row) {
         return of(inserted, MultiRowInsert.head(table, row), "").addNew(row);
     }
 
-    /** Adds a row, which may refer to the id of another one. */
+    /** Inserts a row that may refer to the id of another new row. */
     public void append(String table, Row row) {
         of(appended, MultiRowInsert.head(table, row), "").add(row);
     }
 
     /**
-     * Changes a row that exists and is locked.
+     * Updates a row that exists and is locked.
      *
-     * @param key its id, and other columns that keep their values and have no default
+     * @param key the id of the row, plus the current values of all unchanged columns that have no
+     *     default
      */
     public void change(String table, Row key, Row row) {
         Row whole = key.and(row);
@@ -87,7 +93,7 @@ public final class WriteBatch {
         return all.computeIfAbsent(head + tail, _ -> new MultiRowInsert(head, tail));
     }
 
-    /** Sends all changes and commits. Then the ids of new rows are known. */
+    /** Sends all changes and commits. Afterwards, the ids of the new rows are known. */
     public void commit(Session session) throws SQLException {
         List<GivenIds> given = new ArrayList<>();
         List<Statement> all = all(session.packetMax() / PACKET_PART, given);
@@ -104,7 +110,7 @@ public final class WriteBatch {
         }
     }
 
-    /** Sends all changes, as a part of the transaction. */
+    /** Sends all changes without committing the transaction. */
     public void send(Session session) throws SQLException {
         List<Statement> all = all(session.packetMax() / PACKET_PART, new ArrayList<>());
         if (!all.isEmpty()) {
@@ -113,9 +119,9 @@ public final class WriteBatch {
     }
 
     /**
-     * Returns the statements in their order.
+     * Returns all statements in the order in which they must run.
      *
-     * @param given receives the ids that the database gives
+     * @param given the list to which the generated ids of each insert are added
      */
     private List<Statement> all(long bytesMax, List<GivenIds> given) {
         List<Statement> all = new ArrayList<>(statements);
@@ -126,7 +132,7 @@ public final class WriteBatch {
                 inserted.values().stream().flatMap(rows -> rows.parts(bytesMax).stream()).toList();
         for (MultiRowInsert.Part part : parts) {
             all.add(part.statement());
-            // Each later statement that adds rows with ids replaces the last id.
+            // Saves the generated id in a variable, because the next insert overwrites it.
             String first = MysqlSql.idVariable(given.size());
             all.add(new Statement("SET " + first + " = " + MysqlSql.LAST_ID, List.of()));
             given.add(new GivenIds(first, part.ids()));

@@ -31,7 +31,10 @@ public final class Databases {
         return DatabaseLog.open(runtime, settings, dependencies);
     }
 
-    /** Returns the history. {@code named} adds this node's address to its error messages. */
+    /**
+     * Returns a reader for the history in the database. {@code named} adds this node's address to
+     * error messages.
+     */
     public static DatabaseHistory history(StorageSettings settings, UnaryOperator<Fault> named) {
         return new DatabaseHistoryStore(settings, named);
     }
@@ -46,8 +49,8 @@ public final class Databases {
     }
 
     /**
-     * Checks the addresses and the properties of the pool. Returns remarks on what has no meaning
-     * here. Fails: {@code IllegalArgumentException} with the invalid value.
+     * Checks the addresses and the pool properties. Returns one note for each setting that Pharos
+     * ignores. Throws {@code IllegalArgumentException} if a value is invalid.
      */
     public static List<String> check(StorageSettings settings) {
         settings.databases().forEach(database -> PoolSettings.of(settings, database));
@@ -59,7 +62,7 @@ public final class Databases {
         Stream<String> properties =
                 PoolSettings.unknown(settings).stream().map(name -> "db.pool.config." + name);
         return Stream.concat(parameters, properties)
-                .map(what -> what + " has no meaning here")
+                .map(what -> what + " is ignored by Pharos")
                 .toList();
     }
 }

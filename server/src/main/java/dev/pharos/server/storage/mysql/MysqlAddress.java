@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * One address of the database, with its account. Thread: any; connecting blocks.
+ * One address of the database, with the account for it. Thread-safe. Connecting blocks the caller.
  *
- * <p>Unless the URL decides, connections are encrypted if the server can do it, as the driver of
- * MySQL does. Connections within this machine are encrypted only if the server demands it, because
- * that triples the time of a short query.
+ * <p>Unless the URL sets a mode, connections are encrypted if the server supports it, as with
+ * MySQL's own driver. Connections to this machine are encrypted only if the server requires it,
+ * because encryption triples the time of a short query.
  */
 public final class MysqlAddress {
     private static final String PLAIN = "disable";
@@ -23,7 +23,7 @@ public final class MysqlAddress {
     private final MysqlUrl url;
     private final Properties properties = new Properties();
 
-    /** Modes of encryption to try, that which has worked last first. */
+    /** The encryption modes to try. The mode that worked most recently comes first. */
     private volatile List<String> modes;
 
     public MysqlAddress(StorageSettings.Database database) {
@@ -52,7 +52,7 @@ public final class MysqlAddress {
                 Connection connection = connect(now.getLast());
                 modes = now.reversed();
                 return connection;
-            } catch (SQLException _) { // the first reason is that of the preferred mode
+            } catch (SQLException _) { // Reports the error of the preferred mode.
                 throw e;
             }
         }
@@ -71,7 +71,7 @@ public final class MysqlAddress {
                 : MysqlErrors.isEncryptionMissing(e);
     }
 
-    /** Returns the time zone that the URL names; empty for the zone of the database. */
+    /** Returns the time zone that the URL names, or empty if the database's zone applies. */
     public Optional<ZoneId> zone() {
         return url.zone();
     }

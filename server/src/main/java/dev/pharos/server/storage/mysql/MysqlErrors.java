@@ -7,12 +7,14 @@ import java.sql.SQLTransientConnectionException;
 import java.util.Set;
 import javax.net.ssl.SSLException;
 
-/** Kinds of errors, by the numbers that MySQL and MariaDB share. */
+/** Classifies SQL errors by the error codes that MySQL and MariaDB share. */
 public final class MysqlErrors {
     private static final int DEADLOCK = 1213;
     private static final int NO_SUCH_TABLE = 1146;
 
-    /** A row has changed since the snapshot of the transaction (MariaDB 11). */
+    /**
+     * MariaDB 11 reports this code if a row has changed since the transaction took its snapshot.
+     */
     private static final int CHANGED = 1020;
 
     private static final int ACCESS_DENIED = 1045;
@@ -24,23 +26,27 @@ public final class MysqlErrors {
 
     private static final Set<Integer> DENIED = Set.of(1044, 1142, 1227, 1370);
 
-    /** A table, a column or the database is missing, or a table was replaced in the transaction. */
+    /**
+     * The codes for a missing table, column or database, and for a table that was replaced during
+     * the transaction.
+     */
     private static final Set<Integer> OF_SCHEMA = Set.of(NO_SUCH_TABLE, 1046, 1049, 1054, 1412);
 
     /**
-     * Classes of SQLSTATE that blame a value: a text that was cut, a wrong value, a broken
-     * constraint, and the refusal by a trigger.
+     * The SQLSTATE classes of errors that a value causes: a truncated text, an invalid value, a
+     * violated constraint, or a rejection by a trigger.
      */
     private static final Set<String> ROW_STATES = Set.of("01", "22", "23", "45");
 
     /**
-     * Errors of a value that have a general SQLSTATE: a row that is too large, characters that a
-     * column or its collation lacks, a column without a default, and a failed check.
+     * The codes of errors that a value causes, but that have only a generic SQLSTATE. Examples are
+     * a row that is too large, a character that the column or its collation does not support, a
+     * missing value without a default, and a failed check constraint.
      */
     private static final Set<Integer> OF_ROW =
             Set.of(1118, 1267, 1270, 1271, 1300, 1364, 1366, 3819, 3854, 3988);
 
-    /** Group replication has rolled the transaction back at its commit. */
+    /** The code for a transaction that group replication has rolled back during its commit. */
     private static final int ROLLED_BACK_AT_COMMIT = 3101;
 
     private MysqlErrors() {}
@@ -50,33 +56,33 @@ public final class MysqlErrors {
         return Set.of(DEADLOCK, CHANGED, ROLLED_BACK_AT_COMMIT).contains(e.getErrorCode());
     }
 
-    /** Returns whether the whole server takes no writes, as a replica does. */
+    /** Returns whether the error comes from a read-only server, such as a replica. */
     public static boolean isReadOnly(SQLException e) {
         return READ_ONLY.contains(e.getErrorCode());
     }
 
-    /** Returns the error of a server that is read-only for all but administrators. */
+    /** Creates the error that a read-only server gives to accounts other than administrators. */
     public static SQLException readOnly() {
         return new SQLException(
                 "the server is running with --read-only (read_only = 1)", "HY000", OPTION_PREVENTS);
     }
 
-    /** Returns the error of tables that are half made, as while a dump is loaded. */
+    /** Creates the error for incomplete tables, which occur while a dump is loaded. */
     public static SQLException incomplete(String reason) {
         return new SQLException(reason, "42S02", NO_SUCH_TABLE);
     }
 
-    /** Returns whether tables are missing or half made. */
+    /** Returns whether the error means that tables are missing or incomplete. */
     public static boolean isIncomplete(SQLException e) {
         return OF_SCHEMA.contains(e.getErrorCode());
     }
 
-    /** Returns whether the account lacks a right. */
+    /** Returns whether the error means that the account is missing a privilege. */
     public static boolean isDenied(SQLException e) {
         return DENIED.contains(e.getErrorCode());
     }
 
-    /** Returns the finding of a database that fails in this way. */
+    /** Returns the kind of finding to report for this failure. */
     public static FindingKind findingOf(Exception failure) {
         if (!(failure instanceof SQLException e)) {
             return FindingKind.DATABASE_UNUSABLE;
@@ -86,7 +92,8 @@ public final class MysqlErrors {
                 || LOGIN_FAILED.equals(e.getSQLState())) {
             return FindingKind.DATABASE_DENIED;
         }
-        // Only the server has positive codes, so it has answered: "Too many connections", say.
+        // A positive code, such as the code of "Too many connections", comes from the server. So
+        // the server is reachable in that case.
         return isOfConnection(e) && e.getErrorCode() <= 0
                 ? FindingKind.DATABASE_UNREACHABLE
                 : FindingKind.DATABASE_UNUSABLE;
@@ -94,7 +101,8 @@ public final class MysqlErrors {
 
     /** Returns whether the connection is lost. */
     public static boolean isOfConnection(SQLException e) {
-        // The driver throws the transient type for every SQLSTATE that it does not know.
+        // The driver also uses the transient type for every unknown SQLSTATE, so value errors must
+        // be excluded.
         return e instanceof SQLNonTransientConnectionException
                 || (e instanceof SQLTransientConnectionException
                         && !ROW_STATES.contains(stateClass(e)))
@@ -117,29 +125,35 @@ public final class MysqlErrors {
         return state == null || state.length() < 2 ? "" : state.substring(0, 2);
     }
 
-    /** Returns the error of a change that is too large to be sent. */
+    /** Creates the error for a change that is too large to be sent. */
     public static SQLException tooLarge(String reason) {
         return new SQLException(reason, "22001");
     }
 
     /**
-     * Returns whether the server may accept the account over an encrypted connection only: all
-     * accounts, or those that were created so and are otherwise refused like a wrong password.
+     * Returns whether the login might succeed over an encrypted connection. A server can require
+     * encryption for all accounts or for a single account. In the second case, the error looks like
+     * a wrong password.
      */
     static boolean mayDemandEncryption(SQLException e) {
         return Set.of(INSECURE_TRANSPORT, ACCESS_DENIED).contains(e.getErrorCode());
     }
 
-    /** Returns whether the server cannot encrypt, or has only versions of TLS that are broken. */
+    /**
+     * Returns whether the server does not support encryption, or supports only insecure TLS
+     * versions.
+     */
     static boolean isEncryptionMissing(SQLException e) {
         return e.getCause() instanceof SSLException
                 || String.valueOf(e.getMessage()).contains("ssl not enabled in the server");
     }
 
     /**
-     * Returns whether the values of one row caused the error, so that others can be written: a text
-     * is too long, or has a character that the column cannot hold. An unknown error counts as
-     * trouble of the database, so that callers try again and health shows it.
+     * Returns whether the values of a single row caused the error, such as a text that is too long
+     * or has an unsupported character. Other rows can still be written in that case.
+     *
+     * <p>An unknown error counts as a database problem instead, so that callers retry and the
+     * health report shows it.
      */
     public static boolean isOfRow(SQLException e) {
         return !isConflict(e)
@@ -148,8 +162,8 @@ public final class MysqlErrors {
     }
 
     /**
-     * Returns the reason in the words of the database. For a lost connection, the driver has the
-     * reason only in the innermost cause.
+     * Returns the database's own error message. For a lost connection, it appends the innermost
+     * cause, because the driver gives the reason only there.
      */
     public static String message(SQLException e) {
         String message = firstLine(e);

@@ -7,8 +7,9 @@ import java.util.StringJoiner;
 /** The SQL that only MySQL and MariaDB understand. */
 public final class MysqlSql {
     /**
-     * A text that does not fit is an error instead of being cut. A lock that a frozen node holds is
-     * released soon, because the database closes its connection.
+     * Sets up a new session. Strict mode rejects a text that is too long instead of truncating it.
+     * The short timeouts make the database close the connection of a frozen node, which releases
+     * its locks.
      */
     public static final String SET_UP_SESSION =
             "SET SESSION sql_mode = 'STRICT_TRANS_TABLES,NO_ENGINE_SUBSTITUTION',"
@@ -27,21 +28,30 @@ public final class MysqlSql {
      */
     public static final String BINLOG_FORMAT = "SHOW VARIABLES LIKE 'binlog_format'";
 
-    /** Condition that the server is not set to read-only. New versions have words for numbers. */
+    /**
+     * A condition that is true if the server is not read-only. Newer versions report OFF instead of
+     * 0.
+     */
     public static final String IS_WRITABLE = "CONCAT(@@global.read_only) IN ('0', 'OFF')";
 
     /**
-     * Selects the server's name, and whether it takes writes. Readers of Aurora set {@code
+     * Selects the server's name, and whether it accepts writes. Aurora replicas set {@code
      * innodb_read_only} instead of {@code read_only}.
      */
     public static final String DESCRIBE_SERVER =
             "SELECT CONCAT_WS(' ', @@server_id, @@hostname, @@port), CONCAT(@@global.read_only,"
                     + " @@global.innodb_read_only) IN ('00', 'OFF0', 'OFFOFF')";
 
-    /** Selects 1 if the session gets the named lock of this database at once. */
+    /**
+     * Tries to take a named lock that is specific to this database, without waiting. Selects 1 on
+     * success.
+     */
     public static final String TRY_LOCK = "SELECT GET_LOCK(LEFT(CONCAT(?, DATABASE()), 60), 0)";
 
-    /** Selects 1 if the session gets the named lock of the server within the given seconds. */
+    /**
+     * Takes a server-wide named lock, and waits at most the given number of seconds. Selects 1 on
+     * success.
+     */
     public static final String LOCK = "SELECT GET_LOCK(?, ?)";
 
     public static final String UNLOCK = "SELECT RELEASE_LOCK(?)";
@@ -50,7 +60,7 @@ public final class MysqlSql {
     /** The condition for the rows of {@code information_schema} that describe this database. */
     public static final String IN_THIS_SCHEMA = "table_schema = DATABASE()";
 
-    /** Selects a row if the contents of configurations cannot hold characters of four bytes. */
+    /** Selects a row if the content column of config_info cannot store four-byte characters. */
     public static final String NARROW_CONTENT =
             "SELECT 1 FROM information_schema.columns WHERE "
                     + IN_THIS_SCHEMA
@@ -63,13 +73,15 @@ public final class MysqlSql {
     /** Selects the offset of the database's time zone from UTC, in seconds. */
     public static final String ZONE_OFFSET = "SELECT TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(), NOW())";
 
-    /** A time in the zone of the database, whose parameter is in seconds since 1970. */
+    /** Converts a parameter in seconds since 1970 to a time in the database's zone. */
     public static final String TIME_OF_SECONDS = "FROM_UNIXTIME(?)";
 
     /** The first id that the last statement has generated. */
     public static final String LAST_ID = "LAST_INSERT_ID()";
 
-    /** The distance between two generated ids, which is not 1 with several masters. */
+    /**
+     * The distance between two generated ids. It is greater than 1 in setups with several masters.
+     */
     public static final String ID_STEP = "@@auto_increment_increment";
 
     public static final String CREATE_CHANGE_TABLE =
@@ -94,8 +106,8 @@ public final class MysqlSql {
                             """;
 
     /**
-     * Rows have random ids and no other key, so a row that a node adds while a dump is loaded
-     * cannot make that dump fail.
+     * Creates the table of safeguards. Its only key is a random id, so a row that a node adds while
+     * a dump is loaded cannot collide with a row of the dump.
      */
     public static final String CREATE_SAFEGUARD_TABLE =
             "CREATE TABLE IF NOT EXISTS pharos_safeguard (id bigint NOT NULL PRIMARY KEY, kind"
@@ -104,12 +116,17 @@ public final class MysqlSql {
 
     private MysqlSql() {}
 
-    /** Returns a time in the zone of the database as seconds since 1970. */
+    /**
+     * Returns an expression that converts a column in the database's zone to seconds since 1970.
+     */
     public static String seconds(String column) {
         return "UNIX_TIMESTAMP(" + column + ")";
     }
 
-    /** Returns a time as seconds since 1970, as if its zone were UTC. */
+    /**
+     * Returns an expression that converts a column to seconds since 1970, as if the column were in
+     * UTC.
+     */
     public static String secondsInUtc(String column) {
         return "TIMESTAMPDIFF(SECOND, '1970-01-01', " + column + ")";
     }
@@ -118,22 +135,28 @@ public final class MysqlSql {
         return "NOW() - INTERVAL " + hours + " HOUR";
     }
 
-    /** Returns the condition that a column equals a parameter, also in upper and lower case. */
+    /** Returns a condition that compares a column with a parameter, case-sensitively. */
     public static String equalsExactly(String column) {
         return "CAST(" + column + " AS BINARY) = ?";
     }
 
-    /** Returns a comparison that is false, and not null, for a null value. */
+    /** Returns an equality test whose result is never null, even if a value is null. */
     public static String nullSafeEquals(String column, String value) {
         return column + " <=> " + value;
     }
 
-    /** Returns an insert that skips rows whose key exists. {@code rest} begins with the table. */
+    /**
+     * Returns an INSERT statement that skips rows whose key already exists. {@code rest} starts
+     * with the table name.
+     */
     public static String insertIfAbsent(String rest) {
         return "INSERT IGNORE INTO " + rest;
     }
 
-    /** Returns the end of an insert that changes these columns of rows whose key exists. */
+    /**
+     * Returns the clause that makes an INSERT update these columns if a row with the same key
+     * already exists.
+     */
     public static String replacing(Collection<String> columns) {
         StringJoiner changes = new StringJoiner(", ", " ON DUPLICATE KEY UPDATE ", "");
         columns.forEach(column -> changes.add(column + " = VALUES(" + column + ")"));
@@ -153,7 +176,10 @@ public final class MysqlSql {
         return "SET SESSION lock_wait_timeout = " + time.toSeconds();
     }
 
-    /** Returns the name of the session variable that holds the first id of the numbered insert. */
+    /**
+     * Returns the name of the session variable that holds the first generated id of the insert with
+     * this number.
+     */
     public static String idVariable(int insert) {
         return "@first" + insert;
     }

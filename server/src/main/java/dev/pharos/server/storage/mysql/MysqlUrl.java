@@ -19,17 +19,21 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * JDBC URL of an operator, who has written it for the driver of MySQL, as one for the driver that
- * is shipped.
+ * Translates a JDBC URL that was written for MySQL's driver into a URL for the MariaDB driver that
+ * Pharos ships.
  *
- * @param url URL without parameters
- * @param parameters parameters that the shipped driver understands
- * @param zone time zone in which a Nacos with this URL writes times; absent: that of the database
- * @param ignored names of parameters without a meaning here
+ * @param url the URL without its parameters
+ * @param parameters the parameters that the MariaDB driver understands
+ * @param zone the time zone in which a Nacos with this URL writes times, or empty for the
+ *     database's zone
+ * @param ignored the names of the parameters that Pharos ignores
  */
 public record MysqlUrl(
         String url, Properties parameters, Optional<ZoneId> zone, List<String> ignored) {
-    /** Parameter for the encryption; absent if the URL leaves it to the client. */
+    /**
+     * The name of the parameter that sets the encryption mode. The parameter is missing if the URL
+     * lets the client choose.
+     */
     static final String SSL_MODE = "sslMode";
 
     private static final String PREFIX = "jdbc:mysql://";
@@ -40,14 +44,14 @@ public record MysqlUrl(
     private static final Pattern LOCAL =
             Pattern.compile(PRESENT_PREFIX + "(localhost|127\\.[0-9.]+|\\[::1])?(:\\d+)?/.*");
 
-    /** Values that an operator's URL replaces. */
+    /** The default parameters, which the operator's URL can override. */
     private static final Map<String, String> DEFAULTS =
             Map.of(
                     "connectTimeout", "1000",
                     "socketTimeout", "3000",
-                    "allowPublicKeyRetrieval", "true"); // otherwise a first login needs TLS
+                    "allowPublicKeyRetrieval", "true"); // Without it, a first login needs TLS.
 
-    /** Parameters for the shipped driver, by their names in that of MySQL. */
+    /** Maps the parameter names of MySQL's driver to the names of the MariaDB driver. */
     private static final Map<String, String> NAMES =
             Map.ofEntries(
                     entry("allowPublicKeyRetrieval", "allowPublicKeyRetrieval"),
@@ -74,11 +78,14 @@ public record MysqlUrl(
     /** The older and the newer name of the parameter for the time zone. */
     private static final List<String> ZONES = List.of("serverTimezone", "connectionTimeZone");
 
-    /** Parameters of which one value is always true here. */
+    /**
+     * The parameters that are accepted silently but have no effect, because Pharos' behavior is
+     * fixed.
+     */
     private static final Set<String> GIVEN =
             Set.of(
-                    "autoReconnect", // a lost connection is always opened again
-                    "characterEncoding", // all texts are sent as utf8mb4
+                    "autoReconnect", // A lost connection is always reopened.
+                    "characterEncoding", // All texts are sent as utf8mb4.
                     "characterSetResults",
                     "connectionCollation",
                     "failOverReadOnly",
@@ -96,7 +103,10 @@ public record MysqlUrl(
                     "verify_ca", "verify-ca",
                     "verify_identity", "verify-full");
 
-    /** Translates a URL. Fails: {@code IllegalArgumentException} if it is for no MySQL. */
+    /**
+     * Translates a URL. Throws {@code IllegalArgumentException} if it is not the URL of a single
+     * MySQL or MariaDB server.
+     */
     public static MysqlUrl of(String text) {
         String given = text.strip();
         if (SEVERAL_SERVERS.matcher(given).lookingAt()) {
@@ -143,7 +153,10 @@ public record MysqlUrl(
                 PRESENT_PREFIX + base.substring(base.indexOf("//") + 2), parameters, zone, ignored);
     }
 
-    /** Returns the name as it is spelt here. Source: the driver of MySQL ignores its case. */
+    /**
+     * Returns the standard spelling of a parameter name. MySQL's driver ignores the case of these
+     * names.
+     */
     private static String spelling(String name) {
         return Stream.of(NAMES.keySet(), ENCRYPTION, ZONES, GIVEN)
                 .flatMap(Collection::stream)
@@ -153,8 +166,8 @@ public record MysqlUrl(
     }
 
     /**
-     * Decodes {@code %XX}. A plus stays, as in {@code GMT+8}, and so does a text that is not
-     * encoded.
+     * Decodes {@code %XX} escapes. A plus sign is kept, as in {@code GMT+8}. A value with invalid
+     * escapes is returned unchanged.
      */
     private static String decoded(String value) {
         try {
@@ -164,12 +177,15 @@ public record MysqlUrl(
         }
     }
 
-    /** Fails: {@code DateTimeException} for an unknown zone. */
+    /**
+     * Parses a zone name. Returns empty for the server's zone, and throws {@code DateTimeException}
+     * for an unknown zone.
+     */
     private static Optional<ZoneId> zone(String name) {
         return switch (name.toUpperCase(Locale.ROOT)) {
             case "", "SERVER" -> Optional.empty();
             case "LOCAL" -> Optional.of(ZoneId.systemDefault());
-            // Java's zones take GMT+08:00 and GMT+8, but not GMT+8:00.
+            // Pads the hour, because Java accepts GMT+08:00 and GMT+8, but not GMT+8:00.
             default ->
                     Optional.of(
                             ZoneId.of(
@@ -202,7 +218,7 @@ public record MysqlUrl(
         return LOCAL.matcher(url).matches();
     }
 
-    /** Returns the address and the database, for messages. */
+    /** Returns the address and the name of the database, for use in messages. */
     String place() {
         return url.substring(PRESENT_PREFIX.length());
     }

@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import org.mariadb.jdbc.MariaDbDataSource;
 
-/** Source of the connections in a pool, opened in the same way as all others. */
+/** Opens connections for the pool, in the same way as all other connections to the database. */
 public final class PooledDataSource extends MariaDbDataSource {
     private final MysqlAddress address;
 

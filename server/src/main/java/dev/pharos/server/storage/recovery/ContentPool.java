@@ -8,16 +8,16 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Keeps the reading of all tables within the heap: contents that the node serves already are
- * shared, and tables that are too large are refused instead of ending the node. Thread: one at a
- * time.
+ * Limits the memory that a reload of all tables uses. Contents that the node already serves are
+ * reused instead of being stored twice. If the tables are too large, the reload is refused before
+ * the node runs out of memory. Not thread-safe.
  */
 public final class ContentPool {
     private final Map<String, ConfigContent> served = new HashMap<>();
     private final long bytesMax = Runtime.getRuntime().maxMemory() / 5 * 3;
     private long bytes;
 
-    /** The tables do not fit into the heap. */
+    /** Thrown when the tables do not fit into the heap. */
     public static final class FullException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -25,7 +25,7 @@ public final class ContentPool {
             super(
                     "its configurations need more than "
                             + (bytesMax >> 20)
-                            + " MB, three fifths of this node's heap");
+                            + " MB, which is three fifths of this node's heap");
         }
     }
 
@@ -40,7 +40,10 @@ public final class ContentPool {
         }
     }
 
-    /** Returns an equal configuration. Fails: {@link FullException}. */
+    /**
+     * Returns an equal configuration that reuses the served content if possible. Throws {@link
+     * FullException} if the memory limit is exceeded.
+     */
     public Configuration add(Configuration config) {
         ConfigContent known = served.get(config.content().md5());
         if (known != null && known.equals(config.content())) {

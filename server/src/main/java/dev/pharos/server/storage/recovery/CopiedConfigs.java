@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Configurations that were published to copy them from a data folder. The database gave them the
- * time of the copy and a row of history, as it does for every publish.
+ * Corrects the side effects of importing a data folder. The import publishes each configuration, so
+ * the configuration gets the time of the import and an extra history row.
  *
- * @param former state in the data folder
- * @param commands the changes that copied it
+ * @param former the state in the data folder
+ * @param commands the commands that have imported that state
  */
 record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) {
     private static final int SENT_AT_ONCE = 100;
@@ -32,8 +32,8 @@ record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) 
             " WHERE data_id = ? AND group_id = ? AND tenant_id = ? AND md5 = ?";
 
     /**
-     * Restores the times of the data folder, and removes the rows of history that the copy added to
-     * those of the folder. Leaves out a revision, so all nodes read the tables again.
+     * Restores the original times, and removes the extra history rows that the import has added.
+     * Then skips a revision, so that all nodes reload the tables.
      */
     void restoreTimes(Session session, ChangeLog changes) throws SQLException {
         Map<ConfigKey, Configuration> originals = new HashMap<>();
@@ -49,7 +49,8 @@ record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) 
                     restore(batch, publish, originals, copiedHistory);
                 }
             }
-            changes.lock(session); // shortly, as other nodes may publish meanwhile
+            // Locks the log for only one batch at a time, so that other nodes can publish.
+            changes.lock(session);
             batch.commit(session);
         }
         changes.skip(session);
@@ -61,7 +62,8 @@ record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) 
             Map<ConfigKey, Configuration> originals,
             long copiedHistory) {
         ConfigKey key = publish.key();
-        // Tables without history are not of Nacos 3, which has two rows for a public configuration.
+        // Uses the empty tenant. Only Nacos 3 has two rows for a public configuration, and tables
+        // without history do not come from Nacos 3.
         String tenant = new PublicTenant(false).written(key.namespace()).getFirst();
         String md5 = publish.content().md5();
         Configuration original = originals.get(key);

@@ -35,18 +35,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Configurations that a data folder has from before MySQL was chosen. The first node that starts
- * copies them into a database that has no others.
+ * Plans the import of the configurations that a node kept in its data folder before it was switched
+ * to MySQL. The first node that starts copies them into the database.
  *
- * <p>The nodes of a cluster are switched one after the other, and those that remain go on writing
- * to their log. So each node also brings what has changed there since. Of two versions, the one
- * that the other side has in its history is the older one; clocks decide nothing.
+ * <p>The nodes of a cluster are switched one at a time, and the remaining nodes keep writing to
+ * their replicated log. So each later node also imports the changes that were made there since the
+ * first import.
  *
- * @param former state in the data folder
- * @param present state in the database
- * @param isFirst whether no node has copied anything yet
- * @param copiedHistory last history row in the database that was copied from a data folder; those
- *     rows do not show which version is the older one
+ * <p>If the two sides have different versions, a version is older if the other side has it in its
+ * history. Clocks are not used.
+ *
+ * @param former the state in the data folder
+ * @param present the state in the database
+ * @param isFirst whether this is the first node to import its folder
+ * @param copiedHistory the last history row that was imported from a data folder; imported rows are
+ *     not used to decide which version is older
  */
 record DataFolderConfigs(
         ConfigState.Snapshot former,
@@ -58,7 +61,7 @@ record DataFolderConfigs(
     private static final int ATTEMPTS_MAX = 40;
     private static final long PAUSE_NANOS = 500_000_000;
 
-    /** Content of a configuration, and those that it had before. */
+    /** The current configurations of one side, and the md5 values of their former versions. */
     private record Versions(Map<ConfigKey, ConfigView> views, Map<ConfigKey, Set<String>> past) {
         static Versions of(ConfigState.Snapshot state, long ignoredRows) {
             Map<ConfigKey, ConfigView> views = new TreeMap<>();
@@ -82,9 +85,10 @@ record DataFolderConfigs(
     }
 
     /**
-     * Returns the changes that bring what the database lacks.
+     * Returns the commands that write the missing data into the database.
      *
-     * @param policy applies when both have other configurations
+     * @param policy the action to take if a configuration differs and neither version is known to
+     *     be older
      */
     List<ConfigCommand> commands(ConflictPolicy policy) throws ConflictException {
         Versions folder = Versions.of(former, 0);
@@ -104,27 +108,27 @@ record DataFolderConfigs(
         }
         if (!conflicts.isEmpty() && policy == ConflictPolicy.STOP) {
             throw new ConflictException(
-                    "both the data folder and the database have configurations, "
+                    "both the data folder and the database contain configurations ("
                             + folder.views().size()
                             + " and "
                             + database.views().size()
-                            + ", which differ in "
+                            + "), and they differ in "
                             + conflicts.size()
                             + ", for example "
                             + conflicts.getFirst().key()
-                            + " (expected: pharos migrate merge, with the flags of this start,"
-                            + " lists them, and merges them with --keep)",
+                            + ". Run pharos migrate merge with the flags of this start to list the"
+                            + " differences, and add --keep to merge them",
                     conflicts);
         }
         if (commands.size() > others) {
             LOG.warn(
-                    "copying {} changes of configurations from the data folder into the database",
+                    "copying {} configuration changes from the data folder into the database",
                     commands.size() - others);
         }
         return commands;
     }
 
-    /** Writes the changes. */
+    /** Writes the commands to the database, in groups. */
     static void append(DatabaseStore log, List<ConfigCommand> commands) throws IOException {
         for (int from = 0; from < commands.size(); from += AT_ONCE) {
             int to = Math.min(from + AT_ONCE, commands.size());
@@ -132,7 +136,10 @@ record DataFolderConfigs(
         }
     }
 
-    /** Returns the change of a configuration that differs; empty if the database stays valid. */
+    /**
+     * Returns the command that resolves a conflict, or empty if the version in the database is
+     * kept.
+     */
     private static Optional<ConfigCommand> resolve(
             Conflict conflict, Versions folder, ConflictPolicy policy) {
         return policy == ConflictPolicy.FOLDER
@@ -141,7 +148,10 @@ record DataFolderConfigs(
                 : Optional.empty();
     }
 
-    /** Adds the changes of a configuration, or returns the conflict. */
+    /**
+     * Adds the commands that import one configuration. Returns a conflict if the two versions
+     * cannot be ordered.
+     */
     private Optional<Conflict> add(
             List<ConfigCommand> commands, ConfigKey key, Versions folder, Versions database) {
         Optional<Conflict> conflict = Optional.empty();
@@ -160,7 +170,10 @@ record DataFolderConfigs(
         } else if (!ours.equals(theirs) && !isOlder && isFirst) {
             conflict = Optional.of(new Conflict(key, ours, theirs));
         } else if (!ours.equals(theirs) && !isOlder && here.isPresent()) {
-            LOG.warn("{} differs in the data folder; that of the database is valid", key);
+            LOG.warn(
+                    "{} differs between the data folder and the database; the version in the"
+                            + " database is used",
+                    key);
         }
         List<GrayRelease> known =
                 Optional.ofNullable(database.views().get(key))
@@ -178,7 +191,10 @@ record DataFolderConfigs(
         return conflict;
     }
 
-    /** Returns the commands that create namespaces and capacities which the database lacks. */
+    /**
+     * Returns the commands that create the namespaces and capacities that are missing in the
+     * database.
+     */
     private List<ConfigCommand> ofNamespaces() {
         List<ConfigCommand> commands = new ArrayList<>();
         for (NamespaceDefinition one : former.namespaces()) {
@@ -216,7 +232,8 @@ record DataFolderConfigs(
                 formal.content(),
                 formal.metadata(),
                 Optional.empty(),
-                Optional.of(expected), // another node may copy the same at this moment
+                // Another node may be importing the same configuration right now.
+                Optional.of(expected),
                 formal.modified().author(),
                 formal.modified().atMillis());
     }
@@ -240,7 +257,10 @@ record DataFolderConfigs(
                 gray.modified().atMillis());
     }
 
-    /** Repeats commands that fail, because a busy database may not answer in time at first. */
+    /**
+     * Writes a group of commands and retries the commands that fail, because a busy database may
+     * time out at first.
+     */
     private static void appendGroup(DatabaseStore log, List<ConfigCommand> commands)
             throws IOException {
         List<ConfigCommand> left = commands;
@@ -251,7 +271,10 @@ record DataFolderConfigs(
             for (int i = 0; i < replies.size(); i++) {
                 try {
                     if (replies.get(i).join() instanceof ConfigOutcome.Refused refused) {
-                        LOG.info("not copied: {}", refused.fault().message());
+                        LOG.info(
+                                "a change from the data folder was not copied into the database:"
+                                        + " {}",
+                                refused.fault().message());
                     }
                 } catch (CompletionException e) {
                     if (attempt == ATTEMPTS_MAX) {

@@ -14,17 +14,17 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * Copies the history of a data folder into a database that has none.
+ * Copies the history of a data folder into a database whose history is empty.
  *
- * @param rows rows in any order
+ * @param rows the history rows, in any order
  * @param bodies returns the body of a row, if it can still be read
  */
 record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow.Body>> bodies) {
     private static final int SENT_AT_ONCE = 100;
 
     /**
-     * Copies the rows in one transaction, which leaves out a revision. So all nodes find a gap in
-     * the change log, and read the tables again.
+     * Copies the rows in one transaction and skips a revision. All nodes then notice the gap in the
+     * change log and reload the tables.
      */
     void copyTo(Session session, ChangeLog changes) throws SQLException {
         long revision = changes.lock(session).revision();
@@ -39,10 +39,11 @@ record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow
         end.commit(session);
     }
 
-    /** Writes the rows, as a part of a transaction. */
+    /** Writes the rows without committing the transaction. */
     void write(Session session) throws SQLException {
         HistoryTable table = new HistoryTable(TableColumns.read(session));
-        PublicTenant tenants = new PublicTenant(false); // tables without history are not of 3.x
+        // Tables without history do not come from Nacos 3.
+        PublicTenant tenants = new PublicTenant(false);
         for (int from = 0; from < rows.size(); from += SENT_AT_ONCE) {
             WriteBatch batch = new WriteBatch();
             int to = Math.min(from + SENT_AT_ONCE, rows.size());

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * Copies the configurations of a data folder into the database, at the first start with one.
- * Thread: one at a time; blocks.
+ * Copies the configurations of a data folder into the database when a node first starts with a
+ * database. Not thread-safe. Blocks the caller.
  *
  * @param bodies returns the body of a history row in the folder
  */
@@ -27,10 +27,10 @@ public record DataFolderImport(
         LongFunction<Optional<HistoryRow.Body>> bodies,
         ConflictPolicy policy) {
     /**
-     * Copies what the database lacks.
+     * Copies the data that is missing in the database.
      *
-     * @param replica state of the database
-     * @throws IOException with one line that says what an operator must do
+     * @param replica the state that was loaded from the database
+     * @throws IOException with a one-line message that says what an operator must do
      */
     public void copyTo(
             DatabaseStore log, Connector connector, ConfigReplica replica, ChangeLog changes)
@@ -51,7 +51,8 @@ public record DataFolderImport(
                 }
             }
             DataFolderConfigs.append(log, commands);
-            try (Session session = connector.open()) { // the first one would be idle
+            // Opens a new session, because the first session would have timed out while idle.
+            try (Session session = connector.open()) {
                 if (isFirst && !commands.isEmpty()) {
                     new CopiedConfigs(former, commands).restoreTimes(session, changes);
                 }

@@ -15,17 +15,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether a node may replace the configurations that it serves by those in the tables. The
- * node may have the only copy, so it follows neither a database that was made anew nor one that has
- * lost many rows, until an operator decides. Whatever it does drop goes into a file first.
+ * Decides whether a node may replace the configurations that it serves with the contents of the
+ * tables.
  *
- * <p>Thread: the log's, except where noted.
+ * <p>The node may hold the only remaining copy. So if the database was recreated or has lost many
+ * rows, the node refuses to load it until an operator decides. Any version that a reload drops is
+ * first saved in a file.
+ *
+ * <p>The methods must be called on the thread of the database log, unless they are marked as
+ * thread-safe.
  */
 public final class ReloadGuard {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
     private static final String PLACE = "database";
 
-    /** Configurations that may disappear at once without a trace in the history. */
+    /** The maximum number of configurations that may disappear at once without a history row. */
     private static final int REMOVALS_MAX = 10;
 
     private final Optional<LocalCopy> copy;
@@ -40,32 +44,35 @@ public final class ReloadGuard {
         this.findings = findings;
     }
 
-    /** Sets the id of the database that the served configurations are from. */
+    /** Sets the id of the database that the served configurations came from. */
     public void know(long databaseId) {
         knownId = databaseId;
     }
 
-    /** Thread: any. */
+    /** Returns the id of the database that the served configurations came from. Thread-safe. */
     public long knownId() {
         return knownId;
     }
 
-    /** Returns whether the node waits for an operator's decision. Thread: any. */
+    /** Returns whether the node is waiting for an operator's decision. Thread-safe. */
     public boolean isHolding() {
         return isHolding;
     }
 
-    /** Returns whether a database with this id is the one that the node knows. */
+    /**
+     * Returns whether this id belongs to the database that the node has used so far. Any id is
+     * accepted if the node does not know an id yet.
+     */
     public boolean isKnown(long databaseId) {
         return databaseId == knownId || knownId == DatabaseIdentity.NONE;
     }
 
     /**
-     * Allows the node to serve {@code tables}, or fails. Returns the number of configurations of
-     * which it has set versions aside.
+     * Allows the node to serve {@code tables}, or fails. Returns the number of configurations whose
+     * dropped versions were set aside.
      *
-     * @param hasGoneBack whether the database has lost changes of its log, which explains some
-     *     removals
+     * @param hasGoneBack whether the database has lost changes from its log, which explains some of
+     *     the removals
      */
     public int admit(
             ConfigState.Snapshot served,
@@ -99,7 +106,10 @@ public final class ReloadGuard {
         return replaced.views().size();
     }
 
-    /** Refuses a database that is not the one that {@code served} is from. */
+    /**
+     * Reports that the database has been replaced, and returns the exception that refuses the
+     * reload.
+     */
     public ReloadRefusedException holdReplaced(ConfigState.Snapshot served) {
         return hold(
                 FindingKind.DATABASE_REPLACED.at(
@@ -107,10 +117,13 @@ public final class ReloadGuard {
                         served.views().size(),
                         served.counters().revision(),
                         commandOptions()),
-                "it was made anew or is another one, as its table pharos_state shows");
+                "its table pharos_state shows that it was recreated or is a different database");
     }
 
-    /** The node is level with the database. */
+    /**
+     * Withdraws the findings of a refused reload, for example because the node is in sync with the
+     * database again.
+     */
     public void release() {
         if (isHolding) {
             isHolding = false;
@@ -147,12 +160,17 @@ public final class ReloadGuard {
                     copy.get().setAside(views));
         } catch (IOException e) {
             throw new ReloadRefusedException(
-                    "it lacks versions that this node serves, and they cannot be set aside: " + e,
-                    "make room in the data folder of this node");
+                    "it is missing versions that this node serves, and the node cannot save them in"
+                            + " its data folder: "
+                            + e,
+                    "free up disk space for the data folder of this node");
         }
     }
 
-    /** The accounts that another database lacks are written there, not removed here. */
+    /**
+     * Forgets which accounts were in sync. Accounts that are missing in the new database are then
+     * written to it, instead of being removed from the cluster.
+     */
     private void forgetCommonAccounts() throws ReloadRefusedException {
         try {
             if (copy.isPresent()) {
@@ -160,7 +178,9 @@ public final class ReloadGuard {
             }
         } catch (IOException e) {
             throw new ReloadRefusedException(
-                    "it is another one, and this node cannot note that: " + e,
+                    "it is a different database, and this node cannot record that in its data"
+                            + " folder: "
+                            + e,
                     "make the data folder of this node writable");
         }
     }

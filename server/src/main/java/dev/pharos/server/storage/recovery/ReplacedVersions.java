@@ -18,18 +18,26 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 
 /**
- * Versions that a node would lose by serving what the tables have: they are neither current there,
- * nor in the history. A Nacos and other nodes leave each version that they replace in the history;
- * an edit by hand or a dump does not.
+ * The versions that a node would lose by loading the tables, because they are neither current in
+ * the tables nor in their history.
  *
- * @param views the configurations, with these versions alone
- * @param removed number of configurations that the tables no longer have at all
+ * <p>Nacos and other nodes write each replaced version to the history. A manual edit or a restored
+ * dump does not.
+ *
+ * @param views the affected configurations, each with only its lost versions
+ * @param removed the number of configurations that are completely missing from the tables
  */
 record ReplacedVersions(List<ConfigView> views, int removed) {
-    /** Formal version, or gray release by its name. */
+    /**
+     * Identifies a formal version or a gray release. {@code grayName} is empty for a formal
+     * version.
+     */
     private record Version(ConfigKey key, String grayName, String md5) {}
 
-    /** A version that was only encrypted or decrypted meanwhile is not lost. */
+    /**
+     * Finds the served versions that the tables have lost. A version that was only encrypted or
+     * decrypted does not count as lost.
+     */
     static ReplacedVersions between(
             ConfigState.Snapshot served, ConfigState.Snapshot tables, Decryption decryption) {
         Set<Version> kept = keptInHistory(served, tables);
@@ -73,7 +81,11 @@ record ReplacedVersions(List<ConfigView> views, int removed) {
         return new ReplacedVersions(views, removed);
     }
 
-    /** Rows that the node knows already are about earlier versions, even with the same content. */
+    /**
+     * Returns the versions that were added to the history since the node last read it. Older
+     * history rows are ignored, because they describe earlier versions, even if the content is the
+     * same.
+     */
     private static Set<Version> keptInHistory(
             ConfigState.Snapshot served, ConfigState.Snapshot tables) {
         Map<ConfigKey, Long> newestKnown = new HashMap<>();

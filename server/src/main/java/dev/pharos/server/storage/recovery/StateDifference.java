@@ -18,12 +18,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The commands that turn the state of the tables into another one.
+ * Computes the commands that change the tables from the present state to the wanted state.
  *
- * @param isExact whether what only the tables have is removed, and newer versions are replaced
+ * @param isExact whether to also remove data that exists only in the tables, and to overwrite newer
+ *     versions
  */
 record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted, boolean isExact) {
-    /** Author of removals, which the wanted state knows nothing about. */
+    /**
+     * The author that is recorded for removals, because the wanted state has no author for them.
+     */
     private static final Author RESTORE = new Author("pharos restore", "");
 
     /** Returns the commands for configurations and gray releases. */
@@ -91,8 +94,9 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
     }
 
     /**
-     * A publish without application or tags would keep those of the row; the tables tell no empty
-     * text from none.
+     * Normalizes metadata. A missing application or tag list becomes empty, because a publish would
+     * otherwise keep the stored value. Other empty fields become missing, because the tables do not
+     * distinguish the two.
      */
     private static ConfigMetadata explicit(ConfigMetadata metadata) {
         return new ConfigMetadata(

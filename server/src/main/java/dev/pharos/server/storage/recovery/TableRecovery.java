@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings configurations back into a database: from the memory of this node, or from a backup. Each
- * method writes all or nothing. Thread: any; blocks.
+ * Writes configurations back into a database, from this node's memory or from a backup. Each method
+ * writes either everything or nothing. Thread-safe. The methods block the caller.
  */
 public record TableRecovery(
         Connector connector,
@@ -41,7 +41,7 @@ public record TableRecovery(
     private static final Duration FOLLOWED_WITHIN = Duration.ofSeconds(20);
     private static final Duration POLL = Duration.ofMillis(50);
 
-    /** Changes in a transaction; returns their number. */
+    /** Makes changes within a transaction, and returns the number of changes. */
     private interface Rewrite {
         int write(TableRewriter rewriter) throws SQLException;
     }
@@ -71,7 +71,7 @@ public record TableRecovery(
     @Override
     public void acceptLoss() {
         decide(_ -> 0);
-        LOG.warn("an operator has accepted what the database has lost");
+        LOG.warn("an operator has accepted the loss of configurations in the database");
     }
 
     private synchronized int decide(Rewrite rewrite) {
@@ -82,7 +82,7 @@ public record TableRecovery(
                     log.refusal()
                             .map(Fault::message)
                             .orElse(
-                                    "this node follows the database, so there is nothing to"
+                                    "this node is in sync with the database, so there is nothing to"
                                             + " decide"));
         }
         try (Session session = openWritable()) {
@@ -100,8 +100,11 @@ public record TableRecovery(
             return count;
         } catch (SQLException e) {
             throw FaultException.unavailable(
-                    "the database " + connector.place() + " refuses: " + MysqlErrors.message(e),
-                    "this node still serves its copy; mend that, and repeat the command");
+                    "the database "
+                            + connector.place()
+                            + " reports an error: "
+                            + MysqlErrors.message(e),
+                    "this node still serves its local copy; fix the error, and repeat the command");
         } catch (IOException e) {
             throw FaultException.unavailable(
                     String.valueOf(e.getMessage()), "then repeat the command");
@@ -140,15 +143,15 @@ public record TableRecovery(
             int count = rewriter.write(difference, bodies);
             rewriter.commit(DatabaseIdentity.read(session).id());
             LOG.warn(
-                    "the database has the configurations of the backup now, and the versions that"
-                            + " they replace in its history: changes={}",
+                    "the backup was restored into the database, and the replaced versions are in"
+                            + " the history: changes={}",
                     count);
             awaitFollowed();
         } catch (SQLException e) {
             throw new IOException(
                     "the restored backup must be written into the database first, and "
                             + connector.place()
-                            + " refuses: "
+                            + " reports an error: "
                             + MysqlErrors.message(e),
                     e);
         }
@@ -158,9 +161,11 @@ public record TableRecovery(
     public synchronized boolean keep() {
         try (Session session = openWritable()) {
             changes.rememberTakeOver(
-                    session); // so that nodes which join copy nothing of the backup
+                    // Prevents nodes that join later from importing the backup's configurations.
+                    session);
             return true;
-        } catch (SQLException _) { // the log says why the database is away
+            // The database log already reports why the database is unavailable.
+        } catch (SQLException _) {
             return false;
         }
     }
@@ -171,7 +176,8 @@ public record TableRecovery(
                 Session session = connector.open();
                 try {
                     session.requireWritable();
-                    session.update(MysqlSql.ALLOW_IDLING); // comparing takes time
+                    // The session is idle while the states are compared.
+                    session.update(MysqlSql.ALLOW_IDLING);
                     return session;
                 } catch (SQLException e) {
                     session.close();
@@ -186,7 +192,10 @@ public record TableRecovery(
         }
     }
 
-    /** Waits until this node serves what was committed, so that the caller reads it at once. */
+    /**
+     * Waits until this node serves the committed changes, so that the caller can read them
+     * immediately.
+     */
     private void awaitFollowed() {
         for (long waited = 0; waited < FOLLOWED_WITHIN.toNanos(); waited += POLL.toNanos()) {
             if (log.refusal().isEmpty()

@@ -22,10 +22,10 @@ import java.util.function.LongFunction;
 import java.util.stream.Gatherers;
 
 /**
- * Writes a whole state into the tables, in one transaction that locks the change log. Versions that
- * it replaces go into the history, as with any publish.
+ * Writes a whole state into the tables, in one transaction that locks the change log. Replaced
+ * versions go into the history, as with any publication.
  *
- * <p>Thread: one at a time; blocks.
+ * <p>Not thread-safe. The methods block the caller.
  */
 final class TableRewriter {
     private static final int SENT_AT_ONCE = 100;
@@ -46,7 +46,7 @@ final class TableRewriter {
     /**
      * Compares a state with the tables.
      *
-     * @param isExact see {@link StateDifference}
+     * @param isExact whether the tables must become an exact copy, see {@link StateDifference}
      */
     StateDifference compare(ConfigState.Snapshot wanted, boolean isExact) throws SQLException {
         try {
@@ -60,8 +60,8 @@ final class TableRewriter {
     }
 
     /**
-     * Writes a difference, and returns the number of changes. Tables without configurations and
-     * history get the state as it was, with its times and its history.
+     * Writes a difference, and returns the number of changes. If the tables have no configurations
+     * and no history, the wanted state is written with its original times and history.
      *
      * @param bodies returns the body of a history row of the wanted state, if it can be read
      */
@@ -70,7 +70,8 @@ final class TableRewriter {
         FormalTable.removeOrphanedTags(session);
         List<ConfigCommand> ofNamespaces = difference.ofNamespaces();
         for (ConfigCommand command : ofNamespaces) {
-            apply(List.of(command)); // two may be for one namespace
+            // One command at a time, because two commands may change the same namespace.
+            apply(List.of(command));
         }
         List<ConfigCommand> ofConfigs = difference.ofConfigs();
         if (difference.present().views().isEmpty()
@@ -110,9 +111,10 @@ final class TableRewriter {
     }
 
     /**
-     * Commits, and leaves out a revision, so all nodes read the tables again.
+     * Commits and skips a revision, so that all nodes reload the tables.
      *
-     * @param knownId of the nodes that follow whatever the tables lack now
+     * @param knownId the database id that the nodes know; these nodes then accept the tables even
+     *     if data is missing
      */
     void commit(long knownId) throws SQLException {
         WriteBatch batch = new WriteBatch();

@@ -1,4 +1,7 @@
-/** Brings configurations into a database, and protects them when the database has lost data. */
+/**
+ * Imports and restores configurations into a database, and protects the served configurations when
+ * the database loses data.
+ */
 @NullMarked
 package dev.pharos.server.storage.recovery;
 

@@ -28,11 +28,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
-/** Tables of users, roles and permissions. */
+/** Reads and writes Nacos' tables of users, roles and permissions. */
 public final class AccountTables implements NacosAccounts {
     private static final String LOCK = "pharos accounts";
 
-    /** Condition for the rows of a user; the name comes twice, as some tables ignore upper case. */
+    /**
+     * Matches the rows of one user. The name is bound twice: the second comparison is
+     * case-sensitive, because some tables ignore case.
+     */
     private static final String OF_USER =
             " WHERE username = ? AND " + MysqlSql.equalsExactly("username");
 
@@ -41,9 +44,9 @@ public final class AccountTables implements NacosAccounts {
     private final BooleanSupplier isHeld;
 
     /**
-     * Creates the access.
+     * Creates access to the tables.
      *
-     * @param isHeld whether the node does not follow the database now
+     * @param isHeld supplies whether the node currently refuses to use the database
      */
     public AccountTables(Connector connector, CommonAccounts common, BooleanSupplier isHeld) {
         this.isHeld = isHeld;
@@ -64,12 +67,15 @@ public final class AccountTables implements NacosAccounts {
     @Override
     public Optional<Exchange> open() throws IOException {
         if (isHeld.getAsBoolean()) {
-            throw new IOException("the database is not followed now");
+            throw new IOException(
+                    "this node is not using the database until an operator decides about its lost"
+                            + " data");
         }
         try {
             Session session = connector.open();
             try {
-                session.update(MysqlSql.ALLOW_IDLING); // the node's log may be slow
+                // The session may be idle while the replicated log is slow.
+                session.update(MysqlSql.ALLOW_IDLING);
                 boolean isFree = session.tryLock(LOCK);
                 if (isFree) {
                     return Optional.of(new OpenTables(session));
@@ -89,7 +95,10 @@ public final class AccountTables implements NacosAccounts {
         return new IOException(connector.place() + ": " + MysqlErrors.message(e), e);
     }
 
-    /** The tables, with a lock that the end of the session releases. */
+    /**
+     * An open session on the account tables. It holds a lock, which is released when the session is
+     * closed.
+     */
     private final class OpenTables implements Exchange {
         private final Session session;
 
@@ -188,7 +197,10 @@ public final class AccountTables implements NacosAccounts {
         }
     }
 
-    /** Joins in the database, because its collation decides which names are equal. */
+    /**
+     * Reads the users with their roles. The join runs in the database, because its collation
+     * decides which names are equal.
+     */
     private static List<User> users(Session session) throws SQLException {
         Map<String, String> hashes = new TreeMap<>();
         Map<String, Set<String>> roles = new TreeMap<>();

@@ -10,11 +10,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Capacities: {@code group_capacity} and {@code tenant_capacity}, where 0 stands for the default.
+ * Reads and writes the tables {@code group_capacity} and {@code tenant_capacity}. A value of 0
+ * stands for the default.
  */
 record CapacityTables(ColumnZone zone) {
 
-    /** Returns all capacities. */
     SortedMap<Capacity.Scope, Capacity> all(Session session) throws SQLException {
         SortedMap<Capacity.Scope, Capacity> all = new TreeMap<>();
         for (Capacity.Kind kind : Capacity.Kind.values()) {
@@ -23,7 +23,7 @@ record CapacityTables(ColumnZone zone) {
         return all;
     }
 
-    /** Returns the capacity of one subject if it is set, and locks it. */
+    /** Locks and returns the capacity of one scope. The map is empty if no capacity is set. */
     SortedMap<Capacity.Scope, Capacity> lock(Session session, Capacity.Scope scope)
             throws SQLException {
         SortedMap<Capacity.Scope, Capacity> found = new TreeMap<>();
@@ -65,7 +65,7 @@ record CapacityTables(ColumnZone zone) {
     /**
      * Writes a capacity.
      *
-     * @param isNew whether it has no row yet
+     * @param isNew whether the scope has no row yet
      */
     void write(
             WriteBatch batch,

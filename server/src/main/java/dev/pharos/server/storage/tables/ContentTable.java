@@ -12,7 +12,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Table of Nacos with a column {@code content}, as far as it has {@code cipher-} configurations.
+ * Reads and replaces the contents of {@code cipher-} configurations in any Nacos table that has a
+ * {@code content} column.
  */
 public record ContentTable(String name, String id, String dataKey) {
     private static final List<String> OF_CURRENT =
@@ -23,7 +24,7 @@ public record ContentTable(String name, String id, String dataKey) {
         void accept(long id, ConfigKey key, ConfigContent content);
     }
 
-    /** Returns the tables of formal versions and gray releases that the database has. */
+    /** Returns the tables of formal versions and gray releases that exist in this database. */
     public static List<ContentTable> ofCurrent(TableColumns columns) {
         return OF_CURRENT.stream()
                 .filter(columns::has)
@@ -84,7 +85,8 @@ public record ContentTable(String name, String id, String dataKey) {
                 row -> {
                     ConfigKey key =
                             new ConfigKey(Namespace.of(row.text(2)), row.text(3), row.text(4));
-                    if (key.isCipher()) { // the column may ignore case
+                    // The column may ignore case, so the query can match other names too.
+                    if (key.isCipher()) {
                         consumer.accept(
                                 row.number(1), key, ConfigContent.of(row.text(5), "", row.text(6)));
                     }

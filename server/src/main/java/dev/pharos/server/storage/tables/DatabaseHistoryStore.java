@@ -22,8 +22,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Contents of former versions, which stay in the database. They are the only data of configurations
- * that a read takes from there.
+ * Reads the contents of former versions from the database on demand. All other configuration data
+ * is served from memory.
  */
 public final class DatabaseHistoryStore implements DatabaseHistory {
     private final StorageSettings settings;
@@ -32,13 +32,16 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
     private volatile int current;
     private @Nullable HistoryTable table;
 
-    /** Creates a store whose refusals pass through {@code named}. */
+    /** Creates the store. {@code named} adds this node's address to error messages. */
     public DatabaseHistoryStore(StorageSettings settings, UnaryOperator<Fault> named) {
         this.named = named;
         this.settings = settings;
     }
 
-    /** Does nothing: the transaction of the change has written the rows. */
+    /**
+     * Does nothing, because the transaction that made the change has already written the history
+     * rows.
+     */
     @Override
     public void save(HistoryChange change) {}
 
@@ -62,7 +65,8 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
 
     private <T> T read(Query<T> query) {
         try (Connection connection = connect()) {
-            // The pool closes the connection. Bodies have no times.
+            // The session is not closed, because its connection returns to the pool. The zone does
+            // not matter, because bodies contain no times.
             Session session = new Session(connection, ColumnZone.OF_DATABASE, () -> {});
             return query.run(table(session), session);
         } catch (SQLException e) {
@@ -70,11 +74,12 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
                     named.apply(
                             new Fault.Unavailable(
                                     "the database cannot be read: " + MysqlErrors.message(e),
-                                    "former versions are only there; try again later")));
+                                    "former versions are stored only in the database; try again"
+                                            + " later")));
         }
     }
 
-    /** Tries all addresses, from the one on that has answered last. */
+    /** Tries all addresses in turn, starting with the address that worked last. */
     private Connection connect() throws SQLException {
         int count = settings.databases().size();
         for (int tried = 1; ; tried++) {

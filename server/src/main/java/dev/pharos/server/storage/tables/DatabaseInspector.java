@@ -29,16 +29,21 @@ public final class DatabaseInspector {
     private static final String CONFIGS = "config_info";
 
     /**
-     * Time for one answer. InnoDB counts rows by reading them, which takes long in a large history.
+     * The timeout for one query. It is long because InnoDB counts rows by reading them, which is
+     * slow for a large history.
      */
     private static final Duration ANSWER_MAX = Duration.ofMinutes(10);
 
-    /** Text that a Nacos reads as a regular expression, and Pharos as plain text. */
+    /**
+     * Matches a permission resource that Nacos treats as a regular expression, but that Pharos
+     * treats as plain text.
+     */
     private static final Pattern EXPRESSION =
             Pattern.compile("\\.\\*:|:\\.\\*|/\\.\\*|[|()\\[\\]{}+?^$\\\\]");
 
     private static final String ZONE_NOTE =
-            "writes the times of %s in %s, as the URL says and a Nacos does; the database has %s";
+            "writes the times of %s in the zone %s, which the URL names, just as Nacos does; the"
+                    + " database uses %s";
     private static final int IPV6_LENGTH = 50;
 
     private static final List<String> TABLES =
@@ -53,7 +58,7 @@ public final class DatabaseInspector {
                     "roles",
                     "permissions");
 
-    /** Condition on rows of one kind, as {@code SELECT} of their keys. */
+    /** A kind of unusual rows. {@code from} is the part of a query after FROM that finds them. */
     private record Kind(String name, String from, String effect) {}
 
     private static final List<Kind> KINDS =
@@ -61,7 +66,7 @@ public final class DatabaseInspector {
                     new Kind(
                             "no md5",
                             "config_info c WHERE md5 IS NULL OR md5 = ''",
-                            "it is computed from the content"),
+                            "the md5 is computed from the content"),
                     new Kind(
                             "namespace NULL",
                             "config_info c WHERE tenant_id IS NULL",
@@ -69,37 +74,38 @@ public final class DatabaseInspector {
                     new Kind(
                             "no group",
                             "config_info c WHERE group_id IS NULL OR group_id = ''",
-                            "they stay, but are not served, as no client can ask for them"),
+                            "they are kept but not served, because no client can request them"),
                     new Kind(
                             "duplicates",
                             "config_info c JOIN config_info d ON c.data_id = d.data_id AND"
                                     + " c.group_id = d.group_id AND COALESCE(c.tenant_id, '') ="
                                     + " COALESCE(d.tenant_id, '') AND c.id > d.id",
-                            "the newest one is served"),
+                            "the newest row is served"),
                     new Kind(
                             "public twins of Nacos 3",
                             "config_info c JOIN config_info d ON c.data_id = d.data_id AND"
                                     + " c.group_id = d.group_id AND c.tenant_id = 'public' AND"
                                     + " d.tenant_id = ''",
-                            "they count as one, and both are written"),
+                            "they count as one configuration, and both rows are written"),
                     new Kind(
                             "public twins that differ",
                             "config_info c JOIN config_info d ON c.data_id = d.data_id AND"
                                     + " c.group_id = d.group_id AND c.tenant_id = 'public' AND"
                                     + " d.tenant_id = '' AND c.content <> d.content",
-                            "that of a user is served, and of two the newer one"),
+                            "the row that a user wrote is served; if users wrote both, the newer"
+                                    + " row is served"),
                     new Kind(
                             "namespace without a row in tenant_info",
                             "config_info c WHERE tenant_id NOT IN ('', 'public') AND tenant_id NOT"
                                     + " IN (SELECT tenant_id FROM tenant_info)",
-                            "they are served, but lists of namespaces lack theirs"));
+                            "they are served, but their namespace is not listed"));
 
     private DatabaseInspector() {}
 
     /**
-     * Examines the database. Blocks.
+     * Examines the database. Blocks the caller.
      *
-     * @throws IOException with one line that says why it cannot be read
+     * @throws IOException with a one-line message that says why the database cannot be read
      */
     public static DatabaseReport inspect(StorageSettings settings) throws IOException {
         Connector connector = new Connector(settings.databases());
@@ -157,7 +163,10 @@ public final class DatabaseInspector {
                 .findFirst();
     }
 
-    /** Compares here, because MySQL 9.6 has no function for it. */
+    /**
+     * Finds rows whose md5 does not match their content. The md5 is computed in Java, because MySQL
+     * 9.6 has no MD5 function.
+     */
     private static Optional<OddRows> findStaleMd5(Session session) throws SQLException {
         List<String> stale = new ArrayList<>();
         session.each(
@@ -176,7 +185,7 @@ public final class DatabaseInspector {
                                         "md5 of another content",
                                         stale.size(),
                                         first,
-                                        "it is computed from the content"));
+                                        "the md5 is computed from the content"));
     }
 
     private static Optional<OddRows> findExpressions(Session session) throws SQLException {
@@ -196,11 +205,13 @@ public final class DatabaseInspector {
                                         "permission with a regular expression",
                                         found.size(),
                                         first,
-                                        "only * is a wildcard here, so they allow less"));
+                                        "Pharos treats only * as a wildcard, so they allow less"
+                                                + " than in Nacos"));
     }
 
     /**
-     * Returns what a start does with times, if the URL names another zone than the database has.
+     * Returns a note on how times will be written, if the URL names a time zone other than the
+     * database's zone.
      */
     private static Optional<String> ofZones(Session session, TableColumns columns)
             throws SQLException {
@@ -219,7 +230,10 @@ public final class DatabaseInspector {
                                         ZoneId.ofOffset("UTC", own)));
     }
 
-    /** Returns the versions by the columns that each of them has changed. */
+    /**
+     * Returns the range of Nacos versions that the tables belong to, judging by the columns that
+     * each version has changed.
+     */
     private static String schema(TableColumns columns) {
         if (!columns.has(CONFIGS)) {
             return "none";
@@ -240,8 +254,8 @@ public final class DatabaseInspector {
     private static List<String> start(Session session, TableColumns columns) throws SQLException {
         if (!columns.has(CONFIGS) || !columns.has("his_config_info")) {
             return List.of(
-                    "stops, as the tables of Nacos are missing: conf/mysql-schema.sql creates"
-                            + " them");
+                    "stops, because Nacos' tables are missing; create them with"
+                            + " conf/mysql-schema.sql");
         }
         List<String> steps = new ArrayList<>();
         steps.add(
@@ -251,8 +265,8 @@ public final class DatabaseInspector {
         ofZones(session, columns).ifPresent(steps::add);
         if (session.hasRows(MysqlSql.NARROW_CONTENT)) {
             steps.add(
-                    "refuses configurations with characters of four bytes, such as emoji, as the"
-                            + " column is not in utf8mb4");
+                    "refuses configurations with four-byte characters such as emoji, because the"
+                            + " content column is not utf8mb4");
         }
         return steps;
     }

@@ -11,8 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Facts about a former version in the column {@code ext_info} of the history. Source: Nacos 2.5,
- * which has no member for the time of the publish, and passes over ours.
+ * The metadata of a former version, as stored in the history column {@code ext_info}.
+ *
+ * <p>The member names follow Nacos 2.5. Nacos has no member for the time of the publication, so
+ * Pharos adds its own member, which Nacos ignores.
  */
 record ExtInfo(Map<String, String> members) {
     private static final String TYPE = "type";
@@ -67,7 +69,8 @@ record ExtInfo(Map<String, String> members) {
     }
 
     /**
-     * Returns the rule of the gray release with this name; one that is not here has no addresses.
+     * Returns the rule of the gray release with this name. If no rule is stored, it is derived from
+     * the name, and an address rule then has no addresses.
      */
     GrayRelease.Rule rule(String name) {
         return find(GRAY_RULE)
@@ -80,9 +83,10 @@ record ExtInfo(Map<String, String> members) {
     }
 
     /**
-     * Returns who has published the version, and when; the time is 0 if nothing tells it.
+     * Returns who published the version, and when. The time is 0 if it is unknown.
      *
-     * @param previous the change before that of this row, which counts unless it is contradicted
+     * @param previous the author and time of the preceding history row, which are used unless this
+     *     row contradicts them
      */
     AuditStamp published(Optional<AuditStamp> previous) {
         Optional<String> user = find(USER);

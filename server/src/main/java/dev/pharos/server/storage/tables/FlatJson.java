@@ -10,7 +10,10 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 
-/** JSON objects whose members are texts and numbers, as Nacos keeps them in some columns. */
+/**
+ * Reads and writes JSON objects whose members are only strings and numbers. Nacos stores such
+ * objects in some columns.
+ */
 final class FlatJson {
     private static final JsonFactory JSON = new JsonFactory();
 
@@ -25,12 +28,12 @@ final class FlatJson {
             }
             json.writeEndObject();
         } catch (IOException e) {
-            throw new UncheckedIOException("a text takes everything", e);
+            throw new UncheckedIOException("writing to a StringWriter cannot fail", e);
         }
         return text.toString();
     }
 
-    /** Returns the members that are not empty, as texts; none if the object is damaged. */
+    /** Returns all non-empty members as strings. Returns an empty map if the JSON is invalid. */
     static Map<String, String> read(String text) {
         Map<String, String> members = new HashMap<>();
         try (JsonParser json = JSON.createParser(text)) {

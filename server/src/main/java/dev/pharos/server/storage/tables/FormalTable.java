@@ -26,7 +26,10 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 
-/** Formal versions of configurations: {@code config_info} and {@code config_tags_relation}. */
+/**
+ * Reads and writes the formal versions of configurations in the tables {@code config_info} and
+ * {@code config_tags_relation}.
+ */
 public final class FormalTable {
     public static final String NAME = "config_info";
     private static final String LABELS = "config_tags_relation";
@@ -34,8 +37,8 @@ public final class FormalTable {
     private static final String DEFAULT_TYPE = "text";
 
     /**
-     * Of several rows for one configuration, the one of a person wins over one that Nacos has
-     * copied, and then the newer one.
+     * Ranks several rows of the same configuration, and the greatest row wins. A row that a user
+     * wrote ranks above a copy that Nacos made. Otherwise the newer row ranks higher.
      */
     static final Comparator<Stored> PREFERENCE =
             Comparator.comparing((Stored row) -> !row.isMirror())
@@ -47,7 +50,7 @@ public final class FormalTable {
     private final PublicTenant tenants;
     private final String select;
 
-    /** A row, and the spelling of its namespace. */
+    /** A row of the table. {@code tenant} is its namespace exactly as it is stored. */
     record Stored(String tenant, Configuration config) {
         boolean isMirror() {
             return config.modified().author().user().equals(PublicTenant.MIRROR_USER);
@@ -57,7 +60,8 @@ public final class FormalTable {
     /**
      * A row without its content.
      *
-     * @param length of the content in bytes; negative if it was not asked for
+     * @param length the length of the content in bytes, or a negative number if it was not
+     *     requested
      */
     record Summary(Stored stored, String md5, long length) {}
 
@@ -82,23 +86,27 @@ public final class FormalTable {
                 + NAME;
     }
 
-    /** Passes on all rows; those without a group belong to no configuration and are left out. */
+    /**
+     * Passes all rows to the consumer. Rows without a group are skipped, because they do not belong
+     * to any configuration.
+     */
     void all(Session session, Consumer<Stored> consumer) throws SQLException {
         Map<Long, List<String>> labels = labels(session);
         session.each(select + " WHERE group_id <> ''", row -> consumer.accept(read(row, labels)));
     }
 
     /**
-     * Passes on all rows as {@link #all} does, without their contents.
+     * Works like {@link #all}, but leaves out the contents.
      *
-     * @param computesMd5 whether the md5 is that of the content, instead of the column's
+     * @param computesMd5 whether to compute the md5 from the content, instead of reading the md5
+     *     column
      */
     void summaries(
             Session session, boolean computesMd5, boolean hasLength, Consumer<Summary> consumer)
             throws SQLException {
         Map<Long, List<String>> labels = labels(session);
         String more =
-                (computesMd5 ? ", content" : ", md5") // MySQL 9.6 has no MD5()
+                (computesMd5 ? ", content" : ", md5") // MySQL 9.6 has no MD5().
                         + (hasLength ? ", LENGTH(content)" : ", -1");
         session.each(
                 select("''", more) + " WHERE group_id <> ''",
@@ -124,12 +132,13 @@ public final class FormalTable {
     }
 
     /**
-     * Returns the queries that lock the rows of some configurations, and read their tags.
+     * Returns the queries that lock the rows of the given configurations and read their tags.
      *
-     * @param found receives the rows of each, the valid one first
+     * @param found the map that receives the rows of each configuration, with the winning row first
      */
     List<Session.Query> lock(Set<ConfigKey> keys, Map<ConfigKey, List<Stored>> found) {
-        // One condition for each group, as the database takes longer for one for each row.
+        // Builds one condition for each group, which the database evaluates faster than one
+        // condition for each row.
         Map<List<Object>, List<ConfigKey>> groups = new HashMap<>();
         for (ConfigKey key : keys) {
             groups.computeIfAbsent(List.of(key.namespace(), key.group()), _ -> new ArrayList<>())
@@ -164,7 +173,8 @@ public final class FormalTable {
                         values,
                         row -> {
                             Stored one = read(row, labels);
-                            if (keys.contains(one.config().key())) { // not just similar
+                            // The query may ignore case, so checks for an exact match.
+                            if (keys.contains(one.config().key())) {
                                 List<Stored> same =
                                         found.computeIfAbsent(
                                                 one.config().key(), _ -> new ArrayList<>());
@@ -182,7 +192,8 @@ public final class FormalTable {
                 new Configuration(
                         key,
                         row.number(1),
-                        ConfigContent.of( // the md5 in the table may be missing or wrong
+                        // The md5 is computed, because the stored md5 may be missing or wrong.
+                        ConfigContent.of(
                                 row.text(5), row.optional(6).orElse(DEFAULT_TYPE), row.text(7)),
                         new ConfigMetadata(
                                 row.optional(8),
@@ -195,7 +206,7 @@ public final class FormalTable {
                         new AuditStamp(author, zone.millis(row, 16))));
     }
 
-    /** Writes a configuration over its rows, and returns the id of the main one. */
+    /** Inserts or updates the rows of a configuration, and returns the id of the main row. */
     RowId write(WriteBatch batch, Configuration config, List<Stored> rows) {
         RowId mainId = RowId.of(0);
         String user = config.modified().author().user();
@@ -218,12 +229,16 @@ public final class FormalTable {
                 writeLabels(batch, id, tenant, config.key(), labels.get());
             }
             mainId = isMain ? id : mainId;
-            user = PublicTenant.MIRROR_USER; // of the second row, if there is one
+            // This is the author of the mirror row, if there is one.
+            user = PublicTenant.MIRROR_USER;
         }
         return mainId;
     }
 
-    /** Adds a configuration with its own id to a table that was empty. */
+    /**
+     * Inserts a configuration with its original id. The table must have been empty before the
+     * restore.
+     */
     void insert(WriteBatch batch, Configuration config) {
         String tenant = tenants.written(config.key().namespace()).getFirst();
         RowId id = RowId.of(config.id());
@@ -237,7 +252,10 @@ public final class FormalTable {
                 .ifPresent(tags -> writeLabels(batch, id, tenant, config.key(), tags));
     }
 
-    /** Deletes the tags of rows that were deleted by hand; a new row could get their id. */
+    /**
+     * Deletes the tags whose configuration was deleted manually. Otherwise a new row with the same
+     * id would inherit them.
+     */
     public static void removeOrphanedTags(Session session) throws SQLException {
         session.update("DELETE FROM " + LABELS + " WHERE id NOT IN (SELECT id FROM " + NAME + ")");
     }

@@ -5,7 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** JSON form of the rule of a gray release. Source: column {@code gray_rule} of Nacos 2.5. */
+/**
+ * Converts the rule of a gray release to and from the JSON that Nacos 2.5 stores in the column
+ * {@code gray_rule}.
+ */
 final class GrayRuleJson {
     private static final String BETA = "beta";
     private static final String TAG = "tag";
@@ -28,7 +31,7 @@ final class GrayRuleJson {
         return FlatJson.write(members);
     }
 
-    /** Returns the rule; absent if this version does not know its type, or it is damaged. */
+    /** Parses a rule. Returns empty if the JSON is invalid or the type of the rule is unknown. */
     static Optional<GrayRelease.Rule> read(String text) {
         Map<String, String> members = FlatJson.read(text);
         String expression = members.getOrDefault("expr", "");

@@ -22,15 +22,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Gray releases. Nacos 2.5 has one table for all of them, and uses the two older ones beside it if
- * they exist. So all are written, and a version that only an old one has counts too.
+ * Reads and writes gray releases.
+ *
+ * <p>Nacos 2.5 stores all gray releases in one table, and also uses the two older tables if they
+ * exist. So this class writes to all of these tables, and also reads releases that exist only in an
+ * older table.
  */
 final class GrayTables {
     static final String GRAY = "config_info_gray";
     private static final String BETA = "config_info_beta";
     private static final String TAG = "config_info_tag";
 
-    /** Order in which the valid row is the last: that of a person, and then the newer one. */
+    /**
+     * Sorts rows so that the winning row comes last. A row that a user wrote wins over a mirror
+     * row. Otherwise the newer row wins.
+     */
     private static final String ORDER =
             " ORDER BY "
                     + MysqlSql.nullSafeEquals("src_user", "'" + PublicTenant.MIRROR_USER + "'")
@@ -49,7 +55,6 @@ final class GrayTables {
         this.tenants = tenants;
     }
 
-    /** Returns all gray releases. */
     List<Stored> all(Session session) throws SQLException {
         return read(session, "", "");
     }
@@ -61,7 +66,7 @@ final class GrayTables {
                         + PublicTenant.condition(key.namespace().isPublic());
         return read(session, where, " FOR UPDATE", key.dataId(), key.group(), key.namespace().id())
                 .stream()
-                .filter(one -> one.key().equals(key)) // some tables ignore upper case
+                .filter(one -> one.key().equals(key)) // Some tables ignore case.
                 .map(Stored::release)
                 .toList();
     }
@@ -69,7 +74,7 @@ final class GrayTables {
     private List<Stored> read(Session session, String where, String end, Object... values)
             throws SQLException {
         Map<ConfigKey, Map<String, GrayRelease>> found = new HashMap<>();
-        for (String table : List.of(TAG, BETA, GRAY)) { // a later one wins
+        for (String table : List.of(TAG, BETA, GRAY)) { // Later tables win.
             if (columns.has(table)) {
                 String rule =
                         switch (table) {
@@ -148,7 +153,8 @@ final class GrayTables {
                     batch.change(table, place.with("id", id), row);
                     written.add(id);
                 }
-                user = PublicTenant.MIRROR_USER; // of the second row, if there is one
+                // This is the author of the mirror row, if there is one.
+                user = PublicTenant.MIRROR_USER;
             }
         }
         return written.getFirst();
@@ -165,7 +171,7 @@ final class GrayTables {
         }
     }
 
-    /** Returns the tables for a rule, the newest first. */
+    /** Returns the existing tables that can hold a rule, with the table of Nacos 2.5 first. */
     private List<String> tablesOf(GrayRelease.Rule rule) {
         String old =
                 switch (rule) {
@@ -202,7 +208,7 @@ final class GrayTables {
                 row -> {
                     List<String> found =
                             List.of(row.text(2), row.text(3), row.text(4), row.text(5));
-                    if (found.equals(wanted)) { // some tables ignore upper case
+                    if (found.equals(wanted)) { // Some tables ignore case.
                         ids.add(row.number(1));
                     }
                 },

@@ -23,12 +23,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Former versions of configurations: {@code his_config_info}. */
+/** Reads and writes the former versions of configurations in the table {@code his_config_info}. */
 public final class HistoryTable {
     private static final String NAME = "his_config_info";
     private static final String GRAY = "gray";
 
-    /** Rows that a node keeps in memory, without their contents, when it starts. */
+    /**
+     * The maximum number of rows that a node loads into memory at its start. Their contents are not
+     * loaded.
+     */
     private static final int LOADED_MAX = 50_000;
 
     private static final int DELETED_AT_ONCE = 1_000;
@@ -37,7 +40,10 @@ public final class HistoryTable {
     private final ColumnZone zone;
     private final String keyColumns;
 
-    /** The formal version of a configuration, or the gray release with this name. */
+    /**
+     * Identifies the formal version or a gray release of a configuration. {@code gray} is empty for
+     * the formal version.
+     */
     private record Release(ConfigKey key, String gray) {}
 
     public HistoryTable(TableColumns columns) {
@@ -77,7 +83,8 @@ public final class HistoryTable {
     /**
      * Reads a row.
      *
-     * @param published last change of each release in the older rows; receives that of this row
+     * @param published the last change of each release in the rows read so far, which this method
+     *     updates
      */
     private HistoryRow read(ResultRow row, Map<Release, AuditStamp> published) throws SQLException {
         Release release = new Release(key(row), row.text(6));
@@ -116,7 +123,10 @@ public final class HistoryTable {
         return HistoryRow.Operation.UPDATE;
     }
 
-    /** Passes on the contents of all rows from this number on, in their order. */
+    /**
+     * Passes the body of each row to the consumer in order, starting with the row number {@code
+     * first}.
+     */
     void bodies(Session session, long first, BiConsumer<Long, HistoryRow.Body> consumer)
             throws SQLException {
         session.each(
@@ -149,10 +159,11 @@ public final class HistoryTable {
     }
 
     /**
-     * Writes a row, and returns its number. Tables before Nacos 2.5 have no place for changes of
-     * gray releases: an older server would take them for the formal one.
+     * Writes a history row, and returns its number. Changes of gray releases are not written to
+     * tables older than Nacos 2.5, because an older Nacos would mistake them for changes of the
+     * formal version.
      *
-     * @param id id of the configuration; 0 if it is new
+     * @param id the id of the configuration, or 0 if it is new
      */
     RowId write(WriteBatch batch, HistoryRow.RowWithBody change, String tenant, long id) {
         return hasPlaceFor(change.row())
@@ -160,7 +171,10 @@ public final class HistoryTable {
                 : RowId.of(CommitStamp.NO_ROW);
     }
 
-    /** Writes a row with its own number, into a table that was empty: a batch keeps no order. */
+    /**
+     * Writes a row with its original number, into a table that was empty. Generated numbers would
+     * not do, because a batch does not keep the order of its rows.
+     */
     public void copy(WriteBatch batch, HistoryRow.RowWithBody change, String tenant) {
         if (hasPlaceFor(change.row())) {
             batch.append(NAME, values(change, tenant, 0).with("nid", change.row().number()));
@@ -201,8 +215,8 @@ public final class HistoryTable {
     }
 
     /**
-     * Deletes some rows that are older than {@code ageMillis} by the clock of the database. Returns
-     * whether there may be more.
+     * Deletes a limited number of rows that are older than {@code ageMillis} by the database's
+     * clock. Returns whether more old rows may remain.
      */
     public boolean purge(Session session, long ageMillis) throws SQLException {
         long now = session.number("SELECT " + MysqlSql.NOW_SECONDS) * 1000;

@@ -10,16 +10,19 @@ import dev.pharos.server.storage.mysql.MysqlSql;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Namespaces: {@code tenant_info}. */
+/** Reads and writes the namespaces in the table {@code tenant_info}. */
 final class NamespaceTable {
     private static final String NAME = "tenant_info";
     private static final String SELECT =
             "SELECT tenant_id, tenant_name, tenant_desc, gmt_create, gmt_modified FROM " + NAME;
 
-    /** Value of {@code kp} in every row. */
+    /** The value that the column {@code kp} has in every row. */
     private static final String KIND = "1";
 
-    /** Condition for one row; the id comes twice, as some tables ignore upper case. */
+    /**
+     * Matches the row of one namespace. The id is bound twice: the second comparison is
+     * case-sensitive, because some tables ignore case.
+     */
     private static final String WHERE =
             " WHERE kp = ? AND tenant_id = ? AND " + MysqlSql.equalsExactly("tenant_id");
 

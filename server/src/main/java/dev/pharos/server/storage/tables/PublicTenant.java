@@ -4,19 +4,20 @@ import dev.pharos.core.model.Namespace;
 import java.util.List;
 
 /**
- * Spelling of the public namespace in the column {@code tenant_id}. It is empty up to Nacos 2.5.
- * Version 3 writes {@code public}, and repeats each row with an empty tenant for older servers on
- * the same database.
+ * Decides how the public namespace is written in the column {@code tenant_id}.
  *
- * @param isMirrored whether the database has rows of version 3, so that both must be written
+ * <p>Nacos 2.5 and older write an empty string. Nacos 3 writes {@code public}, and adds a mirror
+ * row with an empty string for older servers on the same database.
+ *
+ * @param isMirrored whether the database has rows from Nacos 3, so that both rows must be written
  */
 public record PublicTenant(boolean isMirrored) {
-    /** Author of the repeated rows, by which Nacos knows them. */
+    /** The author of mirror rows. Nacos recognizes these rows by this name. */
     static final String MIRROR_USER = "nacos_namespace_migrate";
 
     private static final String NAMED = "public";
 
-    /** Returns the tenants to write, the main one first. */
+    /** Returns the {@code tenant_id} of each row to write, with the main row first. */
     public List<String> written(Namespace namespace) {
         if (!namespace.isPublic()) {
             return List.of(namespace.id());
@@ -24,7 +25,10 @@ public record PublicTenant(boolean isMirrored) {
         return isMirrored ? List.of(NAMED, "") : List.of("");
     }
 
-    /** Returns the condition for all rows of a namespace, whose id is the parameter. */
+    /**
+     * Returns the SQL condition that matches all rows of a namespace. Its parameter is the
+     * namespace id.
+     */
     static String condition(boolean isPublic) {
         return isPublic ? "(tenant_id IN ('', ?) OR tenant_id IS NULL)" : "tenant_id = ?";
     }

@@ -19,25 +19,26 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Comparison of the tables, as of the beginning of a transaction, with the state of a node. It
- * reads no contents, except where the md5 in a row is not ours: rows that were edited by hand often
- * have none, or an old one.
+ * Compares the state of a node with the tables, as they were at the start of a transaction.
  *
- * <p>Thread: one at a time; blocks.
+ * <p>At the lowest depth, a content is read only if the stored md5 differs from the node's md5.
+ * Manually edited rows often have a missing or outdated md5.
+ *
+ * <p>Not thread-safe. The methods block the caller.
  */
 public final class TableComparison {
 
     /** How thoroughly contents are compared. */
     public enum Depth {
-        /** By the column md5. */
+        /** Compares only the md5 column. */
         MD5,
-        /** By length too, for which InnoDB reads all contents. */
+        /** Also compares the lengths. InnoDB has to read all contents for this. */
         LENGTH,
-        /** By the contents themselves. */
+        /** Compares the contents themselves. */
         CONTENT
     }
 
-    /** Everything of a configuration that is compared, except its content. */
+    /** The fields of a configuration that are compared in addition to its content. */
     private record Attributes(
             long id, long modifiedMillis, String type, String app, String desc, Set<String> tags) {
         static Attributes of(Configuration config) {
@@ -53,18 +54,18 @@ public final class TableComparison {
     }
 
     /**
-     * Configuration, gray release or namespace.
+     * Identifies a configuration, a gray release or a namespace.
      *
-     * @param target as that of a command which changes it
-     * @param name of a gray release; empty for the others
+     * @param target the key of the configuration, or the namespace
+     * @param name the name of the gray release, or empty for other items
      */
     public record Item(Object target, String name) {}
 
     /**
-     * Result.
+     * The result of a comparison.
      *
-     * @param missing the items that the node has, and the tables lack
-     * @param hasChanges whether the tables have anything new or different
+     * @param missing the items that the node has but that are missing in the tables
+     * @param hasChanges whether the tables contain anything new or different
      */
     public record Differences(Set<Item> missing, boolean hasChanges) {}
 
@@ -97,9 +98,10 @@ public final class TableComparison {
     }
 
     /**
-     * Compares.
+     * Compares the tables with the given state.
      *
-     * @param ignored subjects that nodes have changed since the transaction began
+     * @param ignored the configurations and namespaces that nodes have changed since the
+     *     transaction began
      */
     public Differences with(ConfigState.Snapshot state, Set<Object> ignored) throws SQLException {
         Set<Item> missing = new HashSet<>();

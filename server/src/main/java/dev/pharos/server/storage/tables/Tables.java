@@ -47,10 +47,11 @@ import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 
 /**
- * The tables of Nacos as a state of configurations.
+ * Loads and changes the configurations in Nacos' tables.
  *
- * <p>A command is applied to a {@link ConfigState} that holds only the rows which it concerns, and
- * the difference is written back. So the rules are those of the other logs.
+ * <p>To apply a command, this class loads only the affected rows into a temporary {@link
+ * ConfigState}, applies the command there, and writes the difference back. So the rules are the
+ * same as with the replicated log.
  */
 public final class Tables {
     private final PublicTenant tenants;
@@ -70,7 +71,7 @@ public final class Tables {
         this.capacities = new CapacityTables(columns.urlZone());
     }
 
-    /** Finds out which tables and columns there are. */
+    /** Creates access to the tables, and detects how they store the public namespace. */
     public static Tables open(Session session, TableColumns columns) throws SQLException {
         boolean hasNamedPublic = false;
         for (String table : List.of(FormalTable.NAME, GrayTables.GRAY)) {
@@ -93,9 +94,10 @@ public final class Tables {
     }
 
     /**
-     * Reads everything, as of the beginning of the transaction.
+     * Reads all tables, as they were at the start of the transaction.
      *
-     * @param pool returns the equal configuration that is kept
+     * @param pool maps each configuration to an equal object that may share memory with the served
+     *     state
      */
     public Snapshot load(Session session, long revision, UnaryOperator<Configuration> pool)
             throws SQLException {
@@ -146,7 +148,10 @@ public final class Tables {
         return namespaces.all(session);
     }
 
-    /** Returns gray releases with the type of the formal one, as their tables have none. */
+    /**
+     * Gives gray releases the type of their formal version, because the gray tables have no type
+     * column.
+     */
     private static List<GrayRelease> typed(List<GrayRelease> releases, String type) {
         return releases.stream()
                 .map(
@@ -165,10 +170,10 @@ public final class Tables {
     }
 
     /**
-     * Transaction that writes several commands, each for another object.
+     * A transaction that writes several commands, each of which changes a different object.
      *
-     * @param head end of the change log, which is locked
-     * @param rows rows of the configurations, which are locked
+     * @param head the locked end of the change log
+     * @param rows the locked rows of the affected configurations
      */
     public record Transaction(
             Session session,
@@ -183,7 +188,7 @@ public final class Tables {
         }
     }
 
-    /** Begins a transaction: locks the change log and the rows of these configurations. */
+    /** Begins a transaction, and locks the change log and the rows of these configurations. */
     public Transaction begin(Session session, ChangeLog changes, Set<ConfigKey> keys)
             throws SQLException {
         Map<ConfigKey, List<FormalTable.Stored>> rows = new HashMap<>();
@@ -193,15 +198,16 @@ public final class Tables {
     }
 
     /**
-     * Applies a command to the rows that it concerns.
+     * Applies a command to the rows that it affects.
      *
-     * @param revision revision of the change if it is not refused
+     * @param revision the revision that the change gets unless it is refused
      */
     public WrittenChange write(Transaction to, ConfigCommand command, long revision)
             throws SQLException {
         return switch (command) {
             case Step step -> change(to, step.key(), step, revision);
-            case ChangeSet _ -> throw new IllegalArgumentException("its steps are written singly");
+            case ChangeSet _ ->
+                    throw new IllegalArgumentException("a change set must be written step by step");
             case CancelPublication cancel -> cancel(to, cancel, revision);
             case ConfigCommand.ReplaceContents replace -> {
                 for (ContentTable table : contents) {
@@ -213,14 +219,14 @@ public final class Tables {
             case UpdateNamespace update -> change(to, update.namespace(), update, revision);
             case RemoveNamespace remove -> change(to, remove.namespace(), remove, revision);
             case LimitCapacity limit -> limit(to, limit, revision);
-            case PurgeHistory _, TrimHistory _ -> // only in memory
+            case PurgeHistory _, TrimHistory _ -> // These commands change no rows here.
                     done(revision, RowId.of(0), RowId.of(0), command);
         };
     }
 
     /**
-     * Checks the conditions of a change set against the rows, and writes its receipt if they hold.
-     * Returns the refusal otherwise.
+     * Checks the conditions of a change set against the rows. If they hold, writes the receipt of
+     * its change request. Otherwise returns the reason for the refusal.
      */
     public Optional<Fault> admit(Transaction to, ChangeSet set) throws SQLException {
         List<ConfigView> views =
@@ -261,7 +267,10 @@ public final class Tables {
         return state;
     }
 
-    /** Adds a configuration to empty tables, with its own id and times and without history. */
+    /**
+     * Inserts a configuration into empty tables. It keeps its original id and times, and gets no
+     * history row.
+     */
     public void insert(Transaction to, ConfigView view) throws SQLException {
         view.formal().ifPresent(config -> formal.insert(to.batch(), config));
         for (GrayRelease release : view.grays()) {

@@ -175,7 +175,9 @@ final class WebhookCliTest {
                     .pollInterval(Duration.ofMillis(500))
                     .until(() -> run("list").text().contains("status 503"));
             assertThat(run("test", "late"))
-                    .isEqualTo(new Result(1, "pharos: not delivered: status 503"));
+                    .isEqualTo(
+                            new Result(
+                                    1, "pharos: the test message was not delivered: status 503"));
             receiver.answer(200, "");
             run("change", "late", "--language", "zh");
             await().atMost(PATIENCE).until(() -> !receiver.events().isEmpty());

@@ -19,7 +19,7 @@ final class NodeClientTest {
             NodeClient client = new NodeClient("https://127.0.0.1:" + server.getLocalPort());
 
             assertThatThrownBy(() -> client.find("/", Map.of()))
-                    .hasMessageContaining("requires a certificate: --cert FILE");
+                    .hasMessageContaining("requires a client certificate, add --cert FILE");
         }
     }
 

@@ -117,9 +117,9 @@ final class ChangeCommandsTest {
         await().untilAsserted(
                         () ->
                                 assertThat(ann("config listeners a" + key).out())
-                                        .contains("127.0.2.1", "1 of 1 listeners have it"));
+                                        .contains("127.0.2.1", "1 of 1 listeners are up to date"));
         assertThat(ann("config put a % --timeout 0" + key, write("wait", "2")).exits(1).err())
-                .contains("is not undone", "0 of 1 listeners", "lags: 127.0.2.1");
+                .contains("is not undone", "0 of 1 listeners", "not up to date: 127.0.2.1");
 
         CompletableFuture<Result> replaced = waitFor("3", key);
         at.publish("wait", "g", "a", "1");
@@ -127,7 +127,7 @@ final class ChangeCommandsTest {
 
         CompletableFuture<Result> delivered = waitFor("4", key);
         at.poll("127.0.2.1", "wait", "a", "4");
-        assertThat(delivered.join().exits(0).out()).contains("1 of 1 listeners have it");
+        assertThat(delivered.join().exits(0).out()).contains("1 of 1 listeners are up to date");
         at.publish("wait", "g", "a", "ends the poll");
     }
 

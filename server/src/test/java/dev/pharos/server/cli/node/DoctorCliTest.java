@@ -166,7 +166,7 @@ final class DoctorCliTest {
                                             "--server=https://127.0.0.1:" + node.httpPort(),
                                             "--grpc-offset=" + (node.grpcPort() - node.httpPort())))
                                     .text())
-                    .contains("http-unreachable", "without TLS: http://");
+                    .contains("http-unreachable", "if the node does not use TLS, use http://");
             assertThat(run(List.of("--server=127.0.0.1:" + node.httpPort(), "--json")).text())
                     .startsWith("{\"running\":true,");
         }

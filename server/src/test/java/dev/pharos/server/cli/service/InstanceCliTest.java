@@ -40,7 +40,7 @@ final class InstanceCliTest {
             String instance = "/v1/ns/instance?serviceName=orders&ip=127.0.0.1&port=81";
             assertThat(node.ask("DELETE", instance, "").body()).isEqualTo("ok");
             assertThat(at.as("ann", "service show orders").exits(0).err())
-                    .contains("stay after a deregistration", "pharos service disable");
+                    .contains("cannot be deregistered over HTTP", "pharos service disable");
             assertThat(at.as("ann", "service deregister orders 127.0.0.1:81").exits(1).out())
                     .contains("stays registered", "pharos service disable orders 127.0.0.1:81");
             assertThat(node.ask("GET", LIST, "").body()).contains("\"port\":81");

@@ -126,7 +126,8 @@ final class ServiceCliTest {
         assertThat(result.out())
                 .containsPattern("past +DEFAULT_GROUP +stock +127.0.1.5:80 +\\S+Z +request from");
         assertThat(result.status()).isEqualTo(1);
-        assertThat(run("find", "127.0.1.6").err()).contains("no event tells of one");
+        assertThat(run("find", "127.0.1.6").err())
+                .contains("no removal is recorded for that address");
     }
 
     @Test

@@ -32,6 +32,6 @@ final class PoolSettingsTest {
         assertThat(config.getMaximumPoolSize()).isEqualTo(7);
         assertThat(config.getConnectionTimeout()).isEqualTo(2000);
         assertThat(Databases.check(settings))
-                .containsExactly("db.pool.config.max-active has no meaning here");
+                .containsExactly("db.pool.config.max-active is ignored by Pharos");
     }
 }

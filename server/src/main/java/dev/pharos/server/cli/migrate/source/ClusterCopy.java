@@ -8,16 +8,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Cluster of a service as a server shows it.
+ * A cluster of a service, as read from a server.
  *
- * @param checker members of the health checker
+ * @param checker the JSON members of the health checker
  */
 public record ClusterCopy(
         SortedMap<String, String> checker,
         int checkPort,
         boolean checksInstancePort,
         SortedMap<String, String> metadata) {
-    /** Cluster that a server creates for an instance. */
+    /** The cluster settings that a server uses when an instance registers in a new cluster. */
     public static final ClusterCopy DEFAULT =
             new ClusterCopy(new TreeMap<>(Map.of("type", "TCP")), 80, true, new TreeMap<>());
 
@@ -25,7 +25,7 @@ public record ClusterCopy(
 
     static ClusterCopy of(JsonObject json, String port, String usesInstancePort) {
         SortedMap<String, String> checker = json.textMap("healthChecker");
-        checker.remove("customHeaders"); // the parsed form of another member
+        checker.remove("customHeaders"); // This only repeats another member in parsed form.
         return new ClusterCopy(
                 checker,
                 json.integer(port, DEFAULT.checkPort),
@@ -33,7 +33,10 @@ public record ClusterCopy(
                 json.textMap("metadata"));
     }
 
-    /** Returns the health checker as JSON, with its one number as such. */
+    /**
+     * Returns the health checker as JSON. The expected response code is written as a number, and
+     * all other members as strings.
+     */
     public String checkerJson() {
         byte[] json =
                 JsonWriter.object(

@@ -9,22 +9,22 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Configuration as a server shows it.
+ * A configuration, as read from a server.
  *
- * @param md5 as the server has stored it; empty if it has none
- * @param metadata description, application, tags and others, by their names in a publish; without
- *     blank ones
- * @param author user of the last change; empty if unknown
+ * @param md5 the md5 that the server has stored, or empty if it has none
+ * @param metadata the metadata fields that are not blank, keyed by their parameter names in a
+ *     publish request
+ * @param author the user who made the last change, or empty if unknown
  */
 public record ConfigCopy(
         ConfigContent content, String md5, SortedMap<String, String> metadata, String author) {
     private static final String TAGS = "config_tags";
 
-    /** Metadata in responses that have the same names in a publish. */
+    /** The metadata fields that have the same name in a response and in a publish request. */
     private static final List<String> SAME_NAMES =
             List.of("appName", "desc", "use", "effect", "schema");
 
-    /** Reads the form that all versions have in common. */
+    /** Reads a configuration from the JSON members that all Nacos versions have in common. */
     static ConfigCopy of(JsonObject json) {
         SortedMap<String, String> metadata = new TreeMap<>();
         for (String name : SAME_NAMES) {
@@ -52,15 +52,16 @@ public record ConfigCopy(
                 json.text("createUser", ""));
     }
 
-    /** Returns whether clients and operators see the same. */
+    /** Returns whether both copies have the same content and metadata. */
     public boolean isSame(ConfigCopy other) {
         return content.equals(other.content) && metadata.equals(other.metadata);
     }
 
-    /** Returns the parameters of a publish that lead to this content and metadata. */
+    /** Returns the parameters of a request that publishes this content and metadata. */
     public SortedMap<String, String> toParameters() {
         SortedMap<String, String> form = new TreeMap<>(metadata);
-        // An absent application or tag list would keep the former one.
+        // Sends empty values explicitly. Otherwise the node would keep the former application and
+        // tags.
         form.putIfAbsent("appName", "");
         form.putIfAbsent(TAGS, "");
         form.put("content", content.text());

@@ -4,9 +4,9 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.GrayRelease;
 
 /**
- * Gray release of a configuration as a server shows it.
+ * A gray release of a configuration, as read from a server.
  *
- * @param author user of the last change; empty if unknown
+ * @param author the user who made the last change, or empty if unknown
  */
 public record GrayCopy(GrayRelease.Rule rule, ConfigContent content, String author) {
     public boolean isSame(GrayCopy other) {

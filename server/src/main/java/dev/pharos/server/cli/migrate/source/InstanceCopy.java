@@ -3,7 +3,10 @@ package dev.pharos.server.cli.migrate.source;
 import dev.pharos.server.api.json.JsonObject;
 import java.util.SortedMap;
 
-/** Persistent instance as a server shows it. Its health is left out, as each server checks it. */
+/**
+ * A persistent instance, as read from a server. Its health is not copied, because each server runs
+ * its own health checks.
+ */
 public record InstanceCopy(
         String cluster,
         String ip,
@@ -21,7 +24,7 @@ public record InstanceCopy(
                 json.textMap("metadata"));
     }
 
-    /** Returns the part that identifies the instance within its service. */
+    /** Returns a text that identifies the instance within its service. */
     public String id() {
         return cluster + "/" + ip + ":" + port;
     }

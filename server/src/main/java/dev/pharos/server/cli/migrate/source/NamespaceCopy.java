@@ -2,5 +2,5 @@ package dev.pharos.server.cli.migrate.source;
 
 import dev.pharos.core.model.Namespace;
 
-/** Namespace as a server shows it. */
+/** A namespace, as read from a server. */
 public record NamespaceCopy(Namespace id, String name, String description) {}

@@ -10,9 +10,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Reads lists of several pages, in the forms of all versions of Nacos. */
+/** Reads paged lists from any version of Nacos. */
 final class Pages {
-    /** Nacos lists configurations with their contents, so that a page can be large. */
+    /**
+     * The page size. It is small because Nacos includes the contents when it lists configurations.
+     */
     private static final int SIZE = 100;
 
     private Pages() {}
@@ -20,9 +22,9 @@ final class Pages {
     /**
      * Returns the elements of all pages.
      *
-     * @param page returns the page in a response
-     * @param list name of the elements in a page
-     * @param total name of the number of elements of all pages
+     * @param page extracts the page from a response
+     * @param list the name of the JSON member that holds the elements of a page
+     * @param total the name of the JSON member that holds the total number of elements
      */
     static List<JsonObject> all(
             NodeClient node,
@@ -38,7 +40,8 @@ final class Pages {
         for (int number = 1; ; number++) {
             parameters.put("pageNo", String.valueOf(number));
             NodeClient.Response response = node.find(path, parameters);
-            if (response.isSuccess() && response.body().isBlank()) { // 1.1.3, after the last page
+            // Nacos 1.1.3 returns an empty body after the last page.
+            if (response.isSuccess() && response.body().isBlank()) {
                 return all;
             }
             if (!response.isSuccess()) {

@@ -18,13 +18,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Reads with API v1: Nacos 1.1.3 to 2.5, and Pharos. */
+/** Reads from Nacos 1.1.3 to 2.5, or from Pharos, through the v1 API. */
 public final class ReaderV1 implements ServerReader {
     public static final String NAMESPACES = "/v1/console/namespaces";
     private static final String CONFIGS = "/v1/cs/configs";
     private static final String CATALOG = "/v1/ns/catalog";
 
-    /** Path that only Pharos has, for administrators. */
+    /**
+     * The endpoint that lists all gray releases. It exists only in Pharos, and only administrators
+     * may call it.
+     */
     private static final String GRAYS = "/v3/console/ops/config/gray";
 
     private final NodeClient node;
@@ -51,7 +54,7 @@ public final class ReaderV1 implements ServerReader {
         return all;
     }
 
-    /** Returns a description that the list of 1.1.3 lacks. */
+    /** Fetches the description of a namespace, which Nacos 1.1.3 does not include in its list. */
     private String description(Namespace id) throws IOException {
         return node.object(NAMESPACES, Map.of("show", "all", "namespaceId", id.id()))
                 .text("namespaceDesc", "");
@@ -100,7 +103,10 @@ public final class ReaderV1 implements ServerReader {
         return isAbsent ? Optional.empty() : Optional.of(node.object(response));
     }
 
-    /** Returns whether a server does not serve a configuration: it lists names that it refuses. */
+    /**
+     * Returns whether the server does not serve the configuration. The status 400 also counts,
+     * because Nacos can list names that it then rejects as invalid.
+     */
     static boolean isAbsent(NodeClient.Response response) {
         return response.status() == HttpURLConnection.HTTP_NOT_FOUND
                 || response.status() == HttpURLConnection.HTTP_BAD_REQUEST;
@@ -169,7 +175,7 @@ public final class ReaderV1 implements ServerReader {
         Map<String, String> parameters =
                 Map.of("serviceName", name.grouped(), "namespaceId", name.namespace().id());
         NodeClient.Response response = node.find(CATALOG + "/service", parameters);
-        // Source: Nacos 1.4 and 2.x, whose refusals in the API v1 have no code.
+        // Matches the text, because the v1 errors of Nacos 1.4 and 2.x have no code.
         if (!response.isSuccess() && response.body().contains("not found")) {
             return Optional.empty();
         }
@@ -196,14 +202,16 @@ public final class ReaderV1 implements ServerReader {
         return Optional.of(ServiceCopy.of(definition, clusters, instances));
     }
 
-    /** Returns the key of a configuration as parameters, with another one. */
+    /**
+     * Returns the request parameters that identify a configuration, plus one additional parameter.
+     */
     public static Map<String, String> parameters(ConfigKey key, String name, String value) {
         Map<String, String> all = new TreeMap<>(parameters(key));
         all.put(name, value);
         return all;
     }
 
-    /** Returns the key of a configuration as parameters. */
+    /** Returns the request parameters that identify a configuration. */
     public static Map<String, String> parameters(ConfigKey key) {
         return Map.of(
                 "dataId", key.dataId(), "group", key.group(), "tenant", tenant(key.namespace()));

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads with the operators' part of API v3: Nacos 3.0. */
+/** Reads from Nacos 3.0 through its v3 admin API. */
 final class ReaderV3 implements ServerReader {
     static final String NAMESPACES = "/v3/admin/core/namespace/list";
     private static final String CONFIG = "/v3/admin/cs/config";

@@ -13,17 +13,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads configurations, namespaces and persistent services of a running server over HTTP.
+ * Reads the configurations, namespaces and persistent services of a running server over HTTP.
+ * Thread-safe.
  *
- * <p>Fails: {@code UnreachableException} if the server does not answer; another {@code IOException}
- * for what it refuses. Thread: any.
+ * <p>All methods throw {@code UnreachableException} if the server does not answer, and another
+ * {@code IOException} if it refuses a request.
  */
 public sealed interface ServerReader permits ReaderV1, ReaderV3 {
     /**
-     * Returns a reader with the newest API that is complete: Nacos 3.0 refuses the old one unless
-     * it is configured.
+     * Returns a reader for the v1 API if the server offers it, and otherwise a reader for the v3
+     * API. Nacos 3.0 disables the v1 API by default.
      *
-     * @param login the options that log in, for the message
+     * @param login the login options to suggest if the server requires a login
      */
     static ServerReader of(NodeClient node, String login) throws IOException {
         NodeClient.Response response = node.find(ReaderV1.NAMESPACES, Map.of());
@@ -42,7 +43,7 @@ public sealed interface ServerReader permits ReaderV1, ReaderV3 {
         throw node.refused(response);
     }
 
-    /** Returns a reader of the node that commands are for. */
+    /** Returns a reader for the Pharos node that the command has selected. */
     static ServerReader ofNode(NodeClient node) throws IOException {
         return of(node, "PHAROS_USER and PHAROS_PASSWORD");
     }
@@ -59,14 +60,17 @@ public sealed interface ServerReader permits ReaderV1, ReaderV3 {
     Optional<ConfigCopy> config(ConfigKey key) throws IOException;
 
     /**
-     * Returns the md5 of what clients get, or an empty text if they get nothing. A Nacos serves
-     * from a cache, which may lag behind its tables.
+     * Returns the md5 of the content that clients receive, or an empty string if they receive
+     * nothing. Nacos serves from a cache, which may lag behind its tables.
      *
-     * @return absent if this API cannot tell
+     * @return an empty Optional if this API does not show the served content
      */
     Optional<String> servedMd5(ConfigKey key) throws IOException;
 
-    /** Returns the gray releases that the server shows; Nacos shows only those by address. */
+    /**
+     * Returns the gray releases of a configuration. Nacos shows only the releases that select
+     * clients by address.
+     */
     List<GrayCopy> grays(ConfigKey key) throws IOException;
 
     List<ServiceName> services(Namespace namespace) throws IOException;

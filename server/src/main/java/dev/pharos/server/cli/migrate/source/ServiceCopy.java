@@ -9,10 +9,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Service with its persistent instances as a server shows it.
+ * A service with its persistent instances, as read from a server.
  *
- * @param clusters by name
- * @param instances by {@link InstanceCopy#id}
+ * @param clusters the clusters, keyed by name
+ * @param instances the instances, keyed by {@link InstanceCopy#id}
  */
 public record ServiceCopy(
         Definition definition,
@@ -20,9 +20,9 @@ public record ServiceCopy(
         SortedMap<String, InstanceCopy> instances) {
 
     /**
-     * Settings of a service.
+     * The settings of a service.
      *
-     * @param selector expression that selects instances for a client; empty for none
+     * @param selector the expression that selects instances for a client, or empty if there is none
      */
     public record Definition(
             double protectThreshold, SortedMap<String, String> metadata, String selector) {
@@ -63,12 +63,15 @@ public record ServiceCopy(
         return new ServiceCopy(definition, clusters, persistent);
     }
 
-    /** Returns whether the service has more than its clients register again. */
+    /**
+     * Returns whether the service has persistent instances or custom settings. Other services need
+     * no import, because their clients register them again.
+     */
     public boolean isPersistent() {
         return !instances.isEmpty() || !definition.equals(Definition.DEFAULT);
     }
 
-    /** Returns metadata as a parameter. */
+    /** Encodes a map as a JSON object, for use as a request parameter. */
     public static String json(Map<String, String> members) {
         return new String(
                 JsonWriter.object(json -> members.forEach(json::text)), StandardCharsets.UTF_8);
