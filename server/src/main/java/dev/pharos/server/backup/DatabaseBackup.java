@@ -121,10 +121,8 @@ public record DatabaseBackup(
                     HistoryRow row = rows.get(number);
                     if (row != null) {
                         HistoryRow next = numbered(row, copied.size() + 1L, body);
-                        history.save(
-                                new ConfigState.HistoryChange(
-                                        List.of(new HistoryRow.RowWithBody(next, body)),
-                                        List.of()));
+                        var added = List.of(new HistoryRow.RowWithBody(next, body));
+                        history.save(new ConfigState.HistoryChange(added, List.of()));
                         copied.put(number, next);
                     }
                 });

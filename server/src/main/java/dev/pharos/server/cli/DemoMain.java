@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 
 /** Fills the cluster of {@code bin/demo.sh} with sample services and configurations. */
@@ -61,8 +62,7 @@ final class DemoMain {
     }
 
     private void publish(String dataId, String type, String content) throws IOException {
-        send(
-                ConfigCli.CONFIGS,
+        var form =
                 Map.of(
                         "dataId",
                         dataId,
@@ -71,7 +71,8 @@ final class DemoMain {
                         "type",
                         type,
                         "content",
-                        content));
+                        content);
+        send(ConfigCli.CONFIGS, form);
     }
 
     /**
@@ -84,19 +85,10 @@ final class DemoMain {
     }
 
     private void register(String service, int port, String zone) throws IOException {
-        send(
-                "/v1/ns/instance",
-                Map.of(
-                        "serviceName",
-                        service,
-                        "ip",
-                        "127.0.0.1",
-                        "port",
-                        String.valueOf(port),
-                        "ephemeral",
-                        "false",
-                        "metadata",
-                        "zone=" + zone));
+        Map<String, String> form = new TreeMap<>(Map.of("serviceName", service));
+        form.putAll(Map.of("ip", "127.0.0.1", "port", String.valueOf(port)));
+        form.putAll(Map.of("ephemeral", "false", "metadata", "zone=" + zone));
+        send("/v1/ns/instance", form);
     }
 
     /** Sends a write, and retries it until the new cluster is ready. */
@@ -107,8 +99,6 @@ final class DemoMain {
             LockSupport.parkNanos(RETRY.toNanos());
             response = node.send(path, Map.of(), form);
         }
-        if (!response.isSuccess()) {
-            throw node.refused(response);
-        }
+        node.requireSuccess(response);
     }
 }

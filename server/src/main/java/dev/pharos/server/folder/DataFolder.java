@@ -318,14 +318,8 @@ public final class DataFolder implements AutoCloseable {
      * @param localUrl the URL at which the command line on this machine reaches the node
      */
     public void writeAddresses(String addresses, String localUrl) throws IOException {
-        write(
-                "pid "
-                        + ProcessHandle.current().pid()
-                        + ", "
-                        + addresses
-                        + "\n"
-                        + LOCAL_URL
-                        + localUrl);
+        long pid = ProcessHandle.current().pid();
+        write("pid " + pid + ", " + addresses + "\n" + LOCAL_URL + localUrl);
     }
 
     /**

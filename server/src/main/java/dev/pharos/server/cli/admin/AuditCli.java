@@ -36,10 +36,7 @@ public final class AuditCli implements Callable<Integer> {
                 command.node().object("/v3/auth/audit", page).object("data").stream()
                         .flatMap(data -> data.objects("pageItems").stream())
                         .toList();
-        if (command.json()) {
-            command.print(json -> json.raw("changes", TargetNode.toJsonArray(changes)));
-            return 0;
-        }
+        command.result(json -> json.raw("changes", TargetNode.toJsonArray(changes)));
         TextTable table = new TextTable("TIME", "USER", "ADDRESS", "CHANGE");
         for (JsonObject change : changes) {
             Instant time = Instant.ofEpochMilli(change.number("time", 0));
@@ -49,7 +46,7 @@ public final class AuditCli implements Callable<Integer> {
                     change.text("ip", ""),
                     change.text("change", ""));
         }
-        table.print(command.out());
+        command.table(table);
         return 0;
     }
 }

@@ -39,15 +39,11 @@ public final class DatabaseCli {
                         .object("data")
                         .map(data -> data.number("changes", 0))
                         .orElse(0L);
-        if (command.json()) {
-            command.print(json -> json.number("changes", changes));
-        } else {
-            command.out()
-                    .println(
-                            "wrote this node's configurations back to the database; changes"
-                                    + " written: "
-                                    + changes);
-        }
+        command.result(json -> json.number("changes", changes));
+        command.line(
+                "wrote this node's configurations back to the database; changes"
+                        + " written: "
+                        + changes);
         return 0;
     }
 
@@ -58,15 +54,11 @@ public final class DatabaseCli {
                             + " versions that it drops in its set-aside folder.")
     int acceptLoss(@Mixin NodeCommand command) throws IOException {
         decide(command.target(), "accept-loss");
-        if (command.json()) {
-            command.print(json -> json.flag("accepted", true));
-        } else {
-            command.out()
-                    .println(
-                            "the nodes now serve the configurations in the database; each node has"
-                                    + " saved the dropped versions in the folder set-aside in its"
-                                    + " data folder");
-        }
+        command.result(json -> json.flag("accepted", true));
+        command.line(
+                "the nodes now serve the configurations in the database; each node has"
+                        + " saved the dropped versions in the folder set-aside in its"
+                        + " data folder");
         return 0;
     }
 

@@ -168,12 +168,8 @@ public final class EncryptionCli {
         String shown = "";
         while (isUnderWay(now)
                 && System.nanoTime() - sinceNanos < Duration.ofSeconds(timeout.seconds).toNanos()) {
-            String step =
-                    step(now)
-                            + now.text("trouble")
-                                    .filter(text -> !text.isEmpty())
-                                    .map(text -> ": " + text)
-                                    .orElse(" ...");
+            String trouble = now.text("trouble", "");
+            String step = step(now) + (trouble.isEmpty() ? " ..." : ": " + trouble);
             if (!step.equals(shown)) {
                 format.note(step);
                 shown = step;

@@ -3,6 +3,7 @@ package dev.pharos.server.cli.admin;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.client.OpsClient;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -71,24 +73,21 @@ public final class NamespaceCli {
                     checked.contains(id) ? "yes" : "no");
         }
         command.table(table);
-        command.result(
-                json ->
-                        json.objects(
-                                "namespaces",
-                                ids,
-                                (to, id) -> {
-                                    JsonObject one = created.getOrDefault(id, none);
-                                    JsonObject protection = protections.getOrDefault(id, none);
-                                    to.text("namespaceId", id)
-                                            .text("name", one.text("namespaceShowName", ""))
-                                            .flag("protected", protections.containsKey(id))
-                                            .flag("checksSyntax", checked.contains(id))
-                                            .text("color", protection.text("color").orElse(null))
-                                            .texts("exemptRoles", protection.texts("exemptRoles"));
-                                    if (one.has("configCount")) {
-                                        to.number("configCount", one.number("configCount", 0));
-                                    }
-                                }));
+        BiConsumer<JsonWriter, String> members =
+                (to, id) -> {
+                    JsonObject one = created.getOrDefault(id, none);
+                    JsonObject protection = protections.getOrDefault(id, none);
+                    to.text("namespaceId", id)
+                            .text("name", one.text("namespaceShowName", ""))
+                            .flag("protected", protections.containsKey(id))
+                            .flag("checksSyntax", checked.contains(id))
+                            .text("color", protection.text("color").orElse(null))
+                            .texts("exemptRoles", protection.texts("exemptRoles"));
+                    if (one.has("configCount")) {
+                        to.number("configCount", one.number("configCount", 0));
+                    }
+                };
+        command.result(json -> json.objects("namespaces", ids, members));
         return 0;
     }
 

@@ -1,6 +1,7 @@
 package dev.pharos.server.cli.admin;
 
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -67,17 +69,14 @@ public final class UserCli {
         }
 
         void print(OutputFormat format, String name, String password) {
-            if (format.json()) {
-                format.print(
-                        json -> {
-                            json.text("username", name);
-                            if (!isRead) {
-                                json.text("password", password);
-                            }
-                        });
-            } else {
-                format.out().println("user " + name + (isRead ? "" : ", password " + password));
-            }
+            format.result(
+                    json -> {
+                        json.text("username", name);
+                        if (!isRead) {
+                            json.text("password", password);
+                        }
+                    });
+            format.line("user " + name + (isRead ? "" : ", password " + password));
         }
     }
 
@@ -93,24 +92,14 @@ public final class UserCli {
             users.computeIfAbsent(role.text("username", ""), _ -> new ArrayList<>())
                     .add(role.text("role", ""));
         }
-        if (command.json()) {
-            command.print(
-                    json ->
-                            json.array(
-                                    "users",
-                                    users.entrySet(),
-                                    (array, user) ->
-                                            array.element(
-                                                    one ->
-                                                            one.text("username", user.getKey())
-                                                                    .texts(
-                                                                            "roles",
-                                                                            user.getValue()))));
-        } else {
-            TextTable table = new TextTable("USER", "ROLES");
-            users.forEach((name, roles) -> table.row(name, String.join(", ", roles)));
-            table.print(command.out());
-        }
+        BiConsumer<JsonWriter, String> account =
+                (to, name) ->
+                        to.text("username", name)
+                                .texts("roles", users.getOrDefault(name, List.of()));
+        command.result(json -> json.objects("users", users.keySet(), account));
+        TextTable table = new TextTable("USER", "ROLES");
+        users.forEach((name, roles) -> table.row(name, String.join(", ", roles)));
+        command.table(table);
         return 0;
     }
 
@@ -129,7 +118,8 @@ public final class UserCli {
             throws IOException {
         NodeClient node = command.node();
         String chosen = password.choose();
-        expect(node, node.send(USERS, Map.of(), Map.of("username", name, "password", chosen)));
+        node.requireSuccess(
+                node.send(USERS, Map.of(), Map.of("username", name, "password", chosen)));
         List<String> granted = new ArrayList<>(roles == null ? List.of() : roles);
         if (admin) {
             granted.add("ROLE_ADMIN");
@@ -155,7 +145,7 @@ public final class UserCli {
             throws IOException {
         NodeClient node = command.node();
         String chosen = password.choose();
-        expect(node, node.put(USERS, Map.of("username", name, "newPassword", chosen)));
+        node.requireSuccess(node.put(USERS, Map.of("username", name, "newPassword", chosen)));
         password.print(command, name, chosen);
         return 0;
     }
@@ -169,18 +159,9 @@ public final class UserCli {
             command.err().println("pharos: there is no user " + name);
             return ExitCodes.NEGATIVE;
         }
-        expect(node, node.delete(USERS, Map.of("username", name)));
-        if (command.json()) {
-            command.print(json -> json.text("removed", name));
-        } else {
-            command.out().println("removed user " + name);
-        }
+        node.requireSuccess(node.delete(USERS, Map.of("username", name)));
+        command.result(json -> json.text("removed", name));
+        command.line("removed user " + name);
         return 0;
-    }
-
-    private static void expect(NodeClient node, NodeClient.Response response) throws IOException {
-        if (!response.isSuccess()) {
-            throw node.refused(response);
-        }
     }
 }

@@ -115,10 +115,7 @@ public final class WebhookCli {
     @Command(description = "List all webhooks with the state of their deliveries.")
     int list(@Mixin NodeCommand command) throws IOException {
         List<JsonObject> webhooks = command.node().object(PATH, Map.of()).objects("data");
-        if (command.json()) {
-            command.print(json -> json.raw("webhooks", TargetNode.toJsonArray(webhooks)));
-            return 0;
-        }
+        command.result(json -> json.raw("webhooks", TargetNode.toJsonArray(webhooks)));
         TextTable table =
                 new TextTable(
                         "NAME",
@@ -145,7 +142,7 @@ public final class WebhookCli {
                     (time(one.number("lastFailureAt", 0)) + " " + one.text("lastFailure", ""))
                             .strip());
         }
-        table.print(command.out());
+        command.table(table);
         return 0;
     }
 
@@ -226,11 +223,8 @@ public final class WebhookCli {
     }
 
     private static int done(OutputFormat format, String verb, String name) {
-        if (format.json()) {
-            format.print(json -> json.text(verb, name));
-        } else {
-            format.out().println(verb + " webhook " + name);
-        }
+        format.result(json -> json.text(verb, name));
+        format.line(verb + " webhook " + name);
         return 0;
     }
 }

@@ -58,15 +58,9 @@ record BackupSummary(
         if (!unreadable.isEmpty()) {
             HistoryRow first = unreadable.getFirst();
             throw new IOException(
-                    title
-                            + " is incomplete: "
-                            + unreadable.size()
-                            + " of "
-                            + counts.history()
-                            + " history rows cannot be read, the first is "
-                            + first.number()
-                            + " of "
-                            + first.key()
+                    "%s is incomplete: %s of %s history rows cannot be read,"
+                                    .formatted(title, unreadable.size(), counts.history())
+                            + " the first is %s of %s".formatted(first.number(), first.key())
                             + " (everything else can be restored; an older backup may have these"
                             + " rows)");
         }
@@ -102,15 +96,13 @@ record BackupSummary(
         format.out().println(title + " " + file);
         TextTable table =
                 new TextTable("TAKEN", Instant.ofEpochMilli(contents.atMillis()).toString());
-        List.of(
-                        List.of("REVISION", counts.revision()),
-                        List.of("CONFIGURATIONS", counts.configs()),
-                        List.of("HISTORY", counts.history()),
-                        List.of("NAMESPACES", counts.namespaces()),
-                        List.of("SERVICES", counts.services()),
-                        List.of("INSTANCES", counts.instances()),
-                        List.of("BYTES", bytes))
-                .forEach(row -> table.row(row.getFirst().toString(), row.getLast().toString()));
+        table.row("REVISION", String.valueOf(counts.revision()));
+        table.row("CONFIGURATIONS", String.valueOf(counts.configs()));
+        table.row("HISTORY", String.valueOf(counts.history()));
+        table.row("NAMESPACES", String.valueOf(counts.namespaces()));
+        table.row("SERVICES", String.valueOf(counts.services()));
+        table.row("INSTANCES", String.valueOf(counts.instances()));
+        table.row("BYTES", String.valueOf(bytes));
         table.row("SHA-256", contents.digest());
         table.print(format.out());
     }

@@ -251,8 +251,7 @@ public final class DeliveryWait {
         Map<ConfigKey, String> md5s = new TreeMap<>();
         for (JsonObject change : now.objects("changes")) {
             md5s.put(
-                    new ConfigKey(
-                            namespace, change.text("groupName", ""), change.text("dataId", "")),
+                    OpsClient.key(namespace, change),
                     change.object("after")
                             .flatMap(after -> after.text("md5"))
                             .orElse(ConfigContent.NO_MD5));

@@ -57,19 +57,11 @@ public record GrayWarnings(OpsClient ops) {
     /** Returns a line for each gray release that ends when these configurations are removed. */
     public List<String> ofRemovals(Namespace namespace, Set<ConfigKey> removed) {
         try {
-            return removed.isEmpty()
-                    ? List.of()
-                    : grays(namespace).stream()
-                            .filter(one -> removed.contains(one.key()))
-                            .map(
-                                    one ->
-                                            "the removal of "
-                                                    + Words.name(one.key())
-                                                    + " also ends its gray release for "
-                                                    + one.clients()
-                                                    + ". A rollback does not start the gray"
-                                                    + " release again")
-                            .toList();
+            List<Gray> all = removed.isEmpty() ? List.of() : grays(namespace);
+            return all.stream()
+                    .filter(one -> removed.contains(one.key()))
+                    .map(GrayWarnings::removal)
+                    .toList();
         } catch (IOException | InvalidJsonException e) {
             return unknown(e);
         }
@@ -77,6 +69,12 @@ public record GrayWarnings(OpsClient ops) {
 
     public List<String> of(ConfigKey key) {
         return of(key.namespace(), key::equals);
+    }
+
+    private static String removal(Gray gray) {
+        return "the removal of %s also ends its gray release for %s."
+                        .formatted(Words.name(gray.key()), gray.clients())
+                + " A rollback does not start the gray release again";
     }
 
     private List<Gray> grays(Namespace namespace) throws IOException {
@@ -92,9 +90,7 @@ public record GrayWarnings(OpsClient ops) {
                             String.valueOf(PAGE));
             List<JsonObject> configs = ops.grays(query);
             for (JsonObject config : configs) {
-                ConfigKey key =
-                        new ConfigKey(
-                                namespace, config.text("groupName", ""), config.text("dataId", ""));
+                ConfigKey key = OpsClient.key(namespace, config);
                 config.objects("grays").stream()
                         .filter(gray -> gray.flag("differs", true))
                         .forEach(

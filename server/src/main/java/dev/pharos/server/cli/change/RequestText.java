@@ -66,15 +66,8 @@ public record RequestText(OpsClient ops, JsonObject request) {
     /** Returns the whole request: status, changes, discussion and next steps. */
     public List<String> detail() {
         List<String> lines = new ArrayList<>();
-        lines.add(
-                "request "
-                        + id()
-                        + " in "
-                        + request.text("namespaceId", "")
-                        + ": "
-                        + status()
-                        + ", revision "
-                        + request.text("revision", ""));
+        String title = "request " + id() + " in " + request.text("namespaceId", "");
+        lines.add(title + ": " + status() + ", revision " + request.text("revision", ""));
         lines.add(
                 "by "
                         + user(request.text("author", ""))
@@ -155,19 +148,16 @@ public record RequestText(OpsClient ops, JsonObject request) {
         if (change.flag("outdated", false)) {
             lines.add("! outdated: this configuration has changed since the request was saved");
         }
-        change.object("problem")
-                .ifPresent(
-                        one ->
-                                lines.add(
-                                        "! the new content "
-                                                + new SyntaxProblem(
-                                                        one.text("format", ""),
-                                                        one.integer("line", 0),
-                                                        one.integer("column", 0),
-                                                        one.text("reason", ""))));
+        change.object("problem").ifPresent(one -> lines.add("! the new content " + problem(one)));
         after.ifPresent(one -> lines.addAll(metadata(before, one)));
         lines.addAll(LineDiff.between(content(before), content(after)));
         return lines;
+    }
+
+    private static SyntaxProblem problem(JsonObject json) {
+        int line = json.integer("line", 0);
+        int column = json.integer("column", 0);
+        return new SyntaxProblem(json.text("format", ""), line, column, json.text("reason", ""));
     }
 
     private List<String> steps() {

@@ -24,19 +24,9 @@ public record StoredConfigs(OpsClient ops) {
 
     /** Returns the content of a configuration; empty if there is none. */
     public Optional<ConfigContent> find(ConfigKey key) throws IOException {
-        NodeClient.Response response =
-                ops.node()
-                        .find(
-                                CONFIGS,
-                                Map.of(
-                                        "show",
-                                        "all",
-                                        "tenant",
-                                        key.namespace().id(),
-                                        "group",
-                                        key.group(),
-                                        "dataId",
-                                        key.dataId()));
+        Map<String, String> query = query(key.namespace(), key.group(), key.dataId());
+        query.put("show", "all");
+        NodeClient.Response response = ops.node().find(CONFIGS, query);
         return response.isSuccess() && response.body().isEmpty()
                 ? Optional.empty()
                 : Optional.of(content(ops.node().object(response)));
@@ -49,19 +39,8 @@ public record StoredConfigs(OpsClient ops) {
     public SortedMap<ConfigKey, ConfigContent> all(Namespace namespace, Progress progress)
             throws IOException {
         SortedMap<ConfigKey, ConfigContent> all = new TreeMap<>();
-        Map<String, String> search =
-                new TreeMap<>(
-                        Map.of(
-                                "search",
-                                "blur",
-                                "dataId",
-                                "",
-                                "group",
-                                "",
-                                "tenant",
-                                namespace.id(),
-                                "pageSize",
-                                String.valueOf(PAGE)));
+        Map<String, String> search = query(namespace, "", "");
+        search.putAll(Map.of("search", "blur", "pageSize", String.valueOf(PAGE)));
         progress.of("reading " + namespace.id());
         int total = 0;
         for (int page = 1; page == 1 || (page - 1) * PAGE < total; page++) {
@@ -101,20 +80,8 @@ public record StoredConfigs(OpsClient ops) {
      * mistyped.
      */
     public void requireKnown(Namespace namespace) throws IOException {
-        Map<String, String> search =
-                Map.of(
-                        "search",
-                        "accurate",
-                        "dataId",
-                        "",
-                        "group",
-                        "",
-                        "tenant",
-                        namespace.id(),
-                        "pageNo",
-                        "1",
-                        "pageSize",
-                        "1");
+        Map<String, String> search = query(namespace, "", "");
+        search.putAll(Map.of("search", "accurate", "pageNo", "1", "pageSize", "1"));
         if (!isCreated(namespace)
                 && ops.node().object(CONFIGS, search).objects("pageItems").isEmpty()) {
             throw unknown(namespace);
@@ -126,6 +93,10 @@ public record StoredConfigs(OpsClient ops) {
         if (!isCreated(namespace)) {
             throw unknown(namespace);
         }
+    }
+
+    private static Map<String, String> query(Namespace namespace, String group, String dataId) {
+        return new TreeMap<>(Map.of("tenant", namespace.id(), "group", group, "dataId", dataId));
     }
 
     private boolean isCreated(Namespace namespace) throws IOException {

@@ -257,10 +257,15 @@ public final class NodeClient {
     }
 
     public JsonObject object(Response response) throws IOException {
+        requireSuccess(response);
+        return Json.parse(response.body());
+    }
+
+    /** Fails with the node's message if the response is an error. */
+    public void requireSuccess(Response response) throws IOException {
         if (!response.isSuccess()) {
             throw refused(response);
         }
-        return Json.parse(response.body());
     }
 
     /**
@@ -288,18 +293,12 @@ public final class NodeClient {
     public IOException refused(Response response) {
         boolean isLoginMissing =
                 response.status() == HttpURLConnection.HTTP_FORBIDDEN && token.isEmpty();
-        return new IOException(
-                base
-                        + " answers "
-                        + response.status()
-                        + ": "
-                        + reason(response.body())
-                        + (isLoginMissing
-                                ? " (to log in, set PHAROS_USER and PHAROS_PASSWORD)"
-                                : "")
-                        + (reason(response.body()).matches("namespace \\S+ not found")
-                                ? " (pharos namespace list shows the existing namespaces)"
-                                : ""));
+        String reason = reason(response.body());
+        String hint = isLoginMissing ? " (to log in, set PHAROS_USER and PHAROS_PASSWORD)" : "";
+        if (reason.matches("namespace \\S+ not found")) {
+            hint += " (pharos namespace list shows the existing namespaces)";
+        }
+        return new IOException(base + " answers " + response.status() + ": " + reason + hint);
     }
 
     /**
@@ -432,17 +431,9 @@ public final class NodeClient {
         } else if (isBroken && e instanceof SocketException) {
             remedy += "the address may need https://; ";
         }
+        remedy += "start the node, or select another node with " + option + " HOST:PORT)";
         return new UnreachableException(
-                "no node answers at "
-                        + base
-                        + ": "
-                        + reason
-                        + e.getMessage()
-                        + remedy
-                        + "start the node, or select another node with "
-                        + option
-                        + " HOST:PORT)",
-                e);
+                "no node answers at " + base + ": " + reason + e.getMessage() + remedy, e);
     }
 
     /**

@@ -40,7 +40,12 @@ public record OpsClient(NodeClient node, String selection) {
         return "pharos " + words + selection;
     }
 
-    /** Returns the parameters that name a configuration. */
+    /** Returns the key of a configuration that is listed in a node's answer. */
+    public static ConfigKey key(Namespace namespace, JsonObject item) {
+        return new ConfigKey(namespace, item.text("groupName", ""), item.text("dataId", ""));
+    }
+
+    /** Returns the request parameters that identify a configuration. */
     public static Map<String, String> parameters(ConfigKey key) {
         return new TreeMap<>(
                 Map.of(

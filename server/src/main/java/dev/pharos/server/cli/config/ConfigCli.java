@@ -99,9 +99,8 @@ public final class ConfigCli {
             @Option(names = "--group", defaultValue = "*", paramLabel = "NAME") String group,
             @Option(names = "--namespace", defaultValue = "", paramLabel = "ID") String namespace)
             throws IOException {
-        Map<String, String> search = new HashMap<>();
-        search.putAll(
-                Map.of("search", "blur", "dataId", dataId, "group", group, "tenant", namespace));
+        Map<String, String> search = new HashMap<>(Map.of("dataId", dataId, "group", group));
+        search.putAll(Map.of("search", "blur", "tenant", namespace));
         if (!command.json()) {
             search.putAll(Map.of("withContent", "false", "pageSize", LINES_A_PAGE));
         }
@@ -189,10 +188,7 @@ public final class ConfigCli {
                                 HISTORY,
                                 options.toParameters(Map.of("search", "accurate")),
                                 "pageItems");
-        if (command.json()) {
-            command.print(json -> json.raw("history", TargetNode.toJsonArray(rows)));
-            return 0;
-        }
+        command.result(json -> json.raw("history", TargetNode.toJsonArray(rows)));
         TextTable table = new TextTable("ID", "TIME", "CHANGE", "BY", "FROM", "KIND");
         for (JsonObject row : rows) {
             table.row(
@@ -203,7 +199,7 @@ public final class ConfigCli {
                     row.text("srcIp", "-"),
                     row.text("publishType", ""));
         }
-        table.print(command.out());
+        command.table(table);
         return 0;
     }
 

@@ -1,6 +1,7 @@
 package dev.pharos.server.cli.config;
 
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -74,17 +76,14 @@ final class ConfigCompareCli implements Callable<Integer> {
                                             + Words.quoted(namespaces.to().id())
                                             + " DATA_ID..."));
         }
+        BiConsumer<JsonWriter, JsonObject> config =
+                (to, pair) -> {
+                    to.members(pair);
+                    Optional.ofNullable(diffs.get(Words.name(pair)))
+                            .ifPresent(lines -> to.texts("lines", lines));
+                };
         command.result(
-                json ->
-                        json.flag("same", pairs.isEmpty())
-                                .objects(
-                                        "configs",
-                                        pairs,
-                                        (to, pair) -> {
-                                            to.members(pair);
-                                            Optional.ofNullable(diffs.get(Words.name(pair)))
-                                                    .ifPresent(lines -> to.texts("lines", lines));
-                                        }));
+                json -> json.flag("same", pairs.isEmpty()).objects("configs", pairs, config));
         return pairs.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
 }

@@ -60,11 +60,8 @@ final class ConfigDiffCli implements Callable<Integer> {
                 file.toString().isEmpty()
                         ? LineDiff.between(before(node), now)
                         : LineDiff.between(now, content.read(file));
-        if (command.json()) {
-            command.print(json -> json.flag("same", lines.isEmpty()).texts("lines", lines));
-        } else {
-            lines.forEach(command::line);
-        }
+        command.result(json -> json.flag("same", lines.isEmpty()).texts("lines", lines));
+        lines.forEach(command::line);
         return lines.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
 

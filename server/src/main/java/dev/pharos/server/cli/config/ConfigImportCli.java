@@ -112,12 +112,7 @@ final class ConfigImportCli implements Callable<Integer> {
         query.put("note", apply.note("Import " + file.getFileName()));
         List<ConfigKey> keys =
                 preview.objects("items").stream()
-                        .map(
-                                one ->
-                                        new ConfigKey(
-                                                namespace,
-                                                one.text("groupName", ""),
-                                                one.text("dataId", "")))
+                        .map(one -> OpsClient.key(namespace, one))
                         .toList();
         query.putAll(apply.force().parameters(keys, Map.of()));
         JsonObject made = ops.upload("/request/import", query, zip);
@@ -139,38 +134,26 @@ final class ConfigImportCli implements Callable<Integer> {
 
     private void show(JsonObject preview, Namespace namespace) {
         TextTable table = new TextTable("GROUP", "DATA ID", "ACTION", "REASON");
-        preview.objects("items")
-                .forEach(
-                        one ->
-                                table.row(
-                                        one.text("groupName", ""),
-                                        one.text("dataId", ""),
-                                        one.text("action", ""),
-                                        one.text("reason", "")));
+        for (JsonObject one : preview.objects("items")) {
+            String group = one.text("groupName", "");
+            table.row(
+                    group, one.text("dataId", ""), one.text("action", ""), one.text("reason", ""));
+        }
         command.table(table);
         for (String list : List.of("unrecognizedData", "ignoredData", "convertedData")) {
             String what = list.equals("convertedData") ? "converted " : "left out ";
-            preview.objects(list)
-                    .forEach(
-                            one ->
-                                    command.note(
-                                            what
-                                                    + one.text("itemName", "")
-                                                    + ": "
-                                                    + one.text("reason", "")));
+            for (JsonObject one : preview.objects(list)) {
+                command.note(what + one.text("itemName", "") + ": " + one.text("reason", ""));
+            }
         }
         command.line(
-                "into "
-                        + namespace.id()
-                        + ": "
-                        + count(preview, "create")
-                        + " new, "
-                        + count(preview, "overwrite")
-                        + " changed, "
-                        + count(preview, "unchanged")
-                        + " equal, "
-                        + count(preview, "skip")
-                        + " skipped");
+                "into %s: %s new, %s changed, %s equal, %s skipped"
+                        .formatted(
+                                namespace.id(),
+                                count(preview, "create"),
+                                count(preview, "overwrite"),
+                                count(preview, "unchanged"),
+                                count(preview, "skip")));
     }
 
     private static long count(JsonObject preview, String action) {

@@ -57,18 +57,14 @@ final class ConfigListenersCli implements Callable<Integer> {
             TextTable table = new TextTable("ADDRESS", "PORT", "APP", "CLIENT", "HAS");
             for (JsonObject one : listeners) {
                 String has = one.text("md5", "");
+                String other = grays.contains(has) ? "a gray release" : "another content";
+                String content = md5.equals(Optional.of(has)) ? "the published content" : other;
                 table.row(
                         one.text("ip", ""),
                         one.text("port", ""),
                         one.text("app", ""),
                         one.text("agent", ""),
-                        has.isEmpty()
-                                ? "nothing"
-                                : md5.equals(Optional.of(has))
-                                        ? "the published content"
-                                        : grays.contains(has)
-                                                ? "a gray release"
-                                                : "another content");
+                        has.isEmpty() ? "nothing" : content);
             }
             command.table(table);
         }

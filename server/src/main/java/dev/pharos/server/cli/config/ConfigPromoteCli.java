@@ -85,7 +85,7 @@ final class ConfigPromoteCli implements Callable<Integer> {
             }
             edits.add(
                     Edit.copy(
-                                    NamespacePair.key(namespaces.to(), pair),
+                                    OpsClient.key(namespaces.to(), pair),
                                     namespaces.from(),
                                     NamespacePair.md5(pair, "source"))
                             .basedOn(NamespacePair.md5(pair, "target")));
@@ -101,7 +101,7 @@ final class ConfigPromoteCli implements Callable<Integer> {
             new GrayWarnings(ops).of(namespaces.to(), keys::contains).forEach(command::note);
         }
         List<ConfigKey> known =
-                sources.stream().map(one -> NamespacePair.key(namespaces.to(), one)).toList();
+                sources.stream().map(one -> OpsClient.key(namespaces.to(), one)).toList();
         return apply.make(
                 ops,
                 edits,

@@ -107,18 +107,10 @@ final class ConfigPullCli implements Callable<Integer> {
                                 + ConfigKey.brief(secrets));
             }
             int equal = stored.size() - pull.missing().size() - pull.different().size();
-            command.line(
-                    "pulled "
-                            + folder.namespace().id()
-                            + " into "
-                            + root
-                            + ": "
-                            + pull.missing().size()
-                            + " new, "
-                            + pull.different().size()
-                            + " overwritten, "
-                            + equal
-                            + " equal");
+            String counts =
+                    "%s new, %s overwritten, %s equal"
+                            .formatted(pull.missing().size(), pull.different().size(), equal);
+            command.line("pulled " + folder.namespace().id() + " into " + root + ": " + counts);
             if (!prunes && !pull.stale().isEmpty()) {
                 command.line(
                         "config sync would publish the files that have no configuration; to delete"

@@ -130,9 +130,7 @@ final class ConfigPutCli implements Callable<Integer> {
         if (response.status() == HTTP_CONFLICT && (fresh || md5.isPresent())) {
             throw new IOException(conflict(node));
         }
-        if (!response.isSuccess()) {
-            throw node.refused(response);
-        }
+        node.requireSuccess(response);
         command.line("published " + options);
         new GrayWarnings(ops).of(options.key()).forEach(command::note);
         Optional<JsonObject> after =
@@ -193,7 +191,9 @@ final class ConfigPutCli implements Callable<Integer> {
         }
         String expected = md5.orElse("");
         if (found.isEmpty()) {
-            return absent(expected);
+            return "not published: there is no configuration %s, so no content has the md5 %s"
+                            .formatted(options, expected)
+                    + " (leave out --expect-md5 to create the configuration)";
         }
         return "not published: the md5 of "
                 + options
@@ -202,14 +202,6 @@ final class ConfigPutCli implements Callable<Integer> {
                 + " (expected: "
                 + expected
                 + "); the configuration has changed, so review it before you publish again";
-    }
-
-    private String absent(String expected) {
-        return "not published: there is no configuration "
-                + options
-                + ", so no content has the md5 "
-                + expected
-                + " (leave out --expect-md5 to create the configuration)";
     }
 
     /** The values that tab completion offers for {@code --type}. */

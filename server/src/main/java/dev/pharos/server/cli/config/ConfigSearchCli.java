@@ -61,14 +61,9 @@ final class ConfigSearchCli implements Callable<Integer> {
             if (lines.isEmpty()) {
                 command.line(name + ": found in the data ID");
             }
-            lines.forEach(
-                    line ->
-                            command.line(
-                                    name
-                                            + ":"
-                                            + line.text("number", "")
-                                            + ": "
-                                            + line.text("text", "")));
+            for (JsonObject line : lines) {
+                command.line(name + ":" + line.text("number", "") + ": " + line.text("text", ""));
+            }
             long more = hit.number("lineCount", 0) - lines.size();
             if (more > 0) {
                 command.line(name + ": and " + Words.count(more, "more line"));

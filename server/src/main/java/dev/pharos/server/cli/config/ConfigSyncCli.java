@@ -19,6 +19,7 @@ import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -108,17 +109,11 @@ final class ConfigSyncCli implements Callable<Integer> {
         Progress progress = new Progress(command.err());
         SortedMap<ConfigKey, ConfigContent> stored =
                 new StoredConfigs(ops).all(folder.namespace(), progress);
-        folder.index()
-                .namespace()
-                .filter(one -> !one.equals(folder.namespace()))
-                .ifPresent(
-                        one ->
-                                command.note(
-                                        root
-                                                + " was pulled from "
-                                                + one.id()
-                                                + ", not from "
-                                                + folder.namespace().id()));
+        Namespace target = folder.namespace();
+        Namespace origin = folder.index().namespace().orElse(target);
+        if (!origin.equals(target)) {
+            command.note(root + " was pulled from " + origin.id() + ", not from " + target.id());
+        }
         noteSome("left out: ", folder.leftOut());
         if (folder.files().isEmpty()
                 && folder.problems().isEmpty()
@@ -179,16 +174,9 @@ final class ConfigSyncCli implements Callable<Integer> {
                     Words.count(plan.problems().size(), "file")
                             + " cannot be published; see above");
         }
-        List<ConfigKey> unparsed =
-                plan.unparsed().keySet().stream()
-                        .filter(
-                                key ->
-                                        !apply.force()
-                                                .accepts(
-                                                        key,
-                                                        Optional.ofNullable(
-                                                                folder.files().get(key))))
-                        .toList();
+        List<ConfigKey> unparsed = new ArrayList<>(plan.unparsed().keySet());
+        unparsed.removeIf(
+                key -> apply.force().accepts(key, Optional.ofNullable(folder.files().get(key))));
         if (!unparsed.isEmpty()) {
             return Optional.of(
                     Words.count(unparsed.size(), "file")
@@ -197,17 +185,11 @@ final class ConfigSyncCli implements Callable<Integer> {
                             + " accepts one file, and --force accepts all)");
         }
         long removals = plan.count("removed");
+        String tooMany = "--prune would remove " + removals + ", which is more than ";
         Optional<String> doubt =
                 removalsMax.isEmpty()
                         ? plan.doubtAboutRemovals()
-                        : removalsMax
-                                .filter(max -> removals > max)
-                                .map(
-                                        max ->
-                                                "--prune would remove "
-                                                        + removals
-                                                        + ", which is more than "
-                                                        + max);
+                        : removalsMax.filter(max -> removals > max).map(max -> tooMany + max);
         return doubt.map(
                 reason ->
                         reason
@@ -233,15 +215,8 @@ final class ConfigSyncCli implements Callable<Integer> {
         noteSome("line endings and byte-order marks are ignored in: ", plan.adapted());
         String pair = root + " and the namespace " + folder.namespace().id();
         if (!plan.differences().isEmpty()) {
-            command.line(
-                    pair
-                            + ": "
-                            + plan.count("new")
-                            + " new, "
-                            + plan.count("changed")
-                            + " changed, "
-                            + plan.count("removed")
-                            + " removed");
+            String written = plan.count("new") + " new, " + plan.count("changed") + " changed, ";
+            command.line(pair + ": " + written + plan.count("removed") + " removed");
         } else if (plan.problems().isEmpty()) {
             command.line(
                     pair + ": nothing to change in " + Words.count(folder.files().size(), "file"));
@@ -254,14 +229,7 @@ final class ConfigSyncCli implements Callable<Integer> {
     private void write(JsonWriter json, ConfigFolder folder, SyncPlan plan) {
         json.text("namespaceId", folder.namespace().id())
                 .flag("same", plan.differences().isEmpty() && plan.problems().isEmpty())
-                .objects(
-                        "changes",
-                        plan.differences(),
-                        (to, one) ->
-                                to.text("groupName", one.edit().key().group())
-                                        .text("dataId", one.edit().key().dataId())
-                                        .text("change", one.kind())
-                                        .texts("lines", lines(one)))
+                .objects("changes", plan.differences(), this::writeChange)
                 .texts("withoutFile", plan.withoutFile().stream().map(Words::name).toList())
                 .texts("leftOut", folder.leftOut())
                 .texts("warnings", plan.warnings())
@@ -269,6 +237,12 @@ final class ConfigSyncCli implements Callable<Integer> {
                         "problems",
                         Stream.concat(plan.problems().stream(), plan.unparsed().values().stream())
                                 .toList());
+    }
+
+    private void writeChange(JsonWriter json, SyncPlan.Difference change) {
+        ConfigKey key = change.edit().key();
+        json.text("groupName", key.group()).text("dataId", key.dataId());
+        json.text("change", change.kind()).texts("lines", lines(change));
     }
 
     private List<String> lines(SyncPlan.Difference one) {

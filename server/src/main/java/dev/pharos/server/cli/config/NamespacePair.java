@@ -1,7 +1,6 @@
 package dev.pharos.server.cli.config;
 
 import dev.pharos.core.config.ConfigContent;
-import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.change.LineDiff;
@@ -100,10 +99,6 @@ final class NamespacePair {
         return lines;
     }
 
-    static ConfigKey key(Namespace namespace, JsonObject pair) {
-        return new ConfigKey(namespace, pair.text("groupName", ""), pair.text("dataId", ""));
-    }
-
     static String md5(JsonObject pair, String side) {
         return pair.object(side).flatMap(one -> one.text("md5")).orElse(ConfigContent.NO_MD5);
     }
@@ -112,7 +107,7 @@ final class NamespacePair {
             throws IOException {
         return pair.has(side)
                 ? new StoredConfigs(ops)
-                        .find(key(namespace, pair))
+                        .find(OpsClient.key(namespace, pair))
                         .map(ConfigContent::text)
                         .orElse("")
                 : "";

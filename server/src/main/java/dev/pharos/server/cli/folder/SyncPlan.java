@@ -77,12 +77,8 @@ public final class SyncPlan {
                         return;
                     }
                     if (prunes) {
-                        plan.differences.add(
-                                new Difference(
-                                        "removed",
-                                        content.text(),
-                                        "",
-                                        Edit.remove(key).basedOn(content.md5())));
+                        Edit edit = Edit.remove(key).basedOn(content.md5());
+                        plan.differences.add(new Difference("removed", content.text(), "", edit));
                     } else {
                         plan.withoutFile.add(key);
                     }

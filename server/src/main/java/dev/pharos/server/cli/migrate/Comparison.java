@@ -58,11 +58,8 @@ public final class Comparison {
         if (!text(other).equals(text(own))) {
             add(key, Part.CONTENT, computedMd5(other), computedMd5(own));
         } else if (!other.map(ConfigCopy::md5).equals(own.map(ConfigCopy::md5))) {
-            add(
-                    key,
-                    Part.MD5,
-                    other.map(ConfigCopy::md5).orElse(""),
-                    own.map(ConfigCopy::md5).orElse(""));
+            String otherMd5 = other.map(ConfigCopy::md5).orElse("");
+            add(key, Part.MD5, otherMd5, own.map(ConfigCopy::md5).orElse(""));
         }
         Optional<GrayCopy> otherGray = gray(there, key);
         Optional<GrayCopy> ownGray = gray(here, key);
@@ -79,11 +76,8 @@ public final class Comparison {
                         .map(one -> ownGray.filter(one::isSame).isPresent())
                         .orElseGet(ownGray::isEmpty);
         if (!isSame) {
-            add(
-                    key,
-                    Part.GRAY,
-                    otherGray.map(one -> one.content().md5()).orElse(""),
-                    ownGray.map(one -> one.content().md5()).orElse(""));
+            String otherMd5 = otherGray.map(one -> one.content().md5()).orElse("");
+            add(key, Part.GRAY, otherMd5, ownGray.map(one -> one.content().md5()).orElse(""));
         }
     }
 

@@ -189,7 +189,7 @@ public final class Importer {
                     "was changed on this node during the import");
             return;
         }
-        expect(response);
+        node.requireSuccess(response);
         report.add(
                 Kind.CONFIGURATIONS,
                 present.isPresent() ? ImportResult.UPDATED : ImportResult.ADDED);
@@ -216,7 +216,7 @@ public final class Importer {
         }
         for (GrayCopy ended : present.values()) {
             if (ended.rule() instanceof GrayRelease.AddressRule && ended.author().equals(AUTHOR)) {
-                expect(node.delete(CONFIGS, ReaderV1.parameters(key, "beta", "true")));
+                node.requireSuccess(node.delete(CONFIGS, ReaderV1.parameters(key, "beta", "true")));
                 report.add(Kind.GRAY_RELEASES, ImportResult.UPDATED);
             }
         }
@@ -245,7 +245,7 @@ public final class Importer {
             case GrayRelease.AddressRule(String ips) -> headers = Map.of("betaIps", ips);
             case GrayRelease.TagRule(String tag) -> content.put("tag", tag);
         }
-        expect(node.send(CONFIGS, headers, publication(key, content)));
+        node.requireSuccess(node.send(CONFIGS, headers, publication(key, content)));
         report.add(
                 Kind.GRAY_RELEASES,
                 present.isPresent() ? ImportResult.UPDATED : ImportResult.ADDED);
@@ -267,13 +267,16 @@ public final class Importer {
     private void importService(ServiceName name, ServiceCopy wanted, Optional<ServiceCopy> present)
             throws IOException {
         if (present.isEmpty()) {
-            expect(node.send(SERVICE, Map.of(), service(name, wanted.definition().toParameters())));
+            node.requireSuccess(
+                    node.send(
+                            SERVICE, Map.of(), service(name, wanted.definition().toParameters())));
             importClusters(name, wanted);
             report.add(Kind.SERVICES, ImportResult.ADDED);
         } else if (hasSameSettings(wanted, present.get())) {
             report.add(Kind.SERVICES, ImportResult.UNCHANGED);
         } else if (overwrites) {
-            expect(node.put(SERVICE, service(name, wanted.definition().toParameters())));
+            node.requireSuccess(
+                    node.put(SERVICE, service(name, wanted.definition().toParameters())));
             importClusters(name, wanted);
             report.add(Kind.SERVICES, ImportResult.UPDATED);
         } else {
@@ -309,7 +312,7 @@ public final class Importer {
                 form.put("checkPort", String.valueOf(cluster.checkPort()));
                 form.put("useInstancePort4Check", String.valueOf(cluster.checksInstancePort()));
                 form.put("metadata", ServiceCopy.json(cluster.metadata()));
-                expect(node.put("/v1/ns/cluster", service(name, form)));
+                node.requireSuccess(node.put("/v1/ns/cluster", service(name, form)));
             }
         }
     }
@@ -337,7 +340,7 @@ public final class Importer {
         form.put("enabled", String.valueOf(wanted.enabled()));
         form.put("metadata", ServiceCopy.json(wanted.metadata()));
         form.put("ephemeral", "false");
-        expect(node.send(INSTANCE, Map.of(), service(name, form)));
+        node.requireSuccess(node.send(INSTANCE, Map.of(), service(name, form)));
         report.add(Kind.INSTANCES, present.isPresent() ? ImportResult.UPDATED : ImportResult.ADDED);
     }
 
@@ -346,12 +349,6 @@ public final class Importer {
         form.put("serviceName", name.grouped());
         form.put("namespaceId", name.namespace().id());
         return form;
-    }
-
-    private void expect(NodeClient.Response response) throws IOException {
-        if (!response.isSuccess()) {
-            throw node.refused(response);
-        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.migrate;
 
+import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.bootstrap.StartCheck;
 import dev.pharos.server.cli.options.StartOptions;
 import dev.pharos.server.cli.output.OutputFormat;
@@ -33,7 +34,7 @@ final class MigrateCheckCli implements Callable<Integer> {
     public Integer call() throws IOException, SettingException {
         DatabaseReport report = Databases.inspect(StartCheck.database(options.check().loaded()));
         if (format.json()) {
-            printJson(report);
+            format.print(json -> write(json, report));
         } else {
             print(report);
         }
@@ -60,29 +61,17 @@ final class MigrateCheckCli implements Callable<Integer> {
         report.start().forEach(step -> format.out().println("at its start, a node " + step));
     }
 
-    private void printJson(DatabaseReport report) {
-        format.print(
-                json ->
-                        json.text("database", report.place())
-                                .text("server", report.server())
-                                .text("tablesOf", report.schema())
-                                .object("rows", counts -> report.counts().forEach(counts::number))
-                                .array(
-                                        "oddRows",
-                                        report.oddRows(),
-                                        (array, one) ->
-                                                array.element(
-                                                        members ->
-                                                                members.text("kind", one.kind())
-                                                                        .number(
-                                                                                "count",
-                                                                                one.count())
-                                                                        .text(
-                                                                                "example",
-                                                                                one.example())
-                                                                        .text(
-                                                                                "effect",
-                                                                                one.effect())))
-                                .texts("start", report.start()));
+    private static void write(JsonWriter json, DatabaseReport report) {
+        json.text("database", report.place())
+                .text("server", report.server())
+                .text("tablesOf", report.schema())
+                .object("rows", counts -> report.counts().forEach(counts::number))
+                .objects("oddRows", report.oddRows(), MigrateCheckCli::writeOddRows)
+                .texts("start", report.start());
+    }
+
+    private static void writeOddRows(JsonWriter json, DatabaseReport.OddRows rows) {
+        json.text("kind", rows.kind()).number("count", rows.count());
+        json.text("example", rows.example()).text("effect", rows.effect());
     }
 }

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,7 +64,7 @@ public final class MigrateCli {
                 new Importer(source.reader(), command.node(), overwrites)
                         .run(new Progress(command.err()));
         if (command.json()) {
-            printJson(command, report);
+            command.print(json -> writeReport(json, report));
         } else {
             print(command, report);
         }
@@ -89,31 +90,19 @@ public final class MigrateCli {
     int compare(@Mixin NodeCommand command, @Mixin SourceLogin source) throws IOException {
         Comparison comparison = new Comparison(source.reader(), command.node());
         SortedSet<Difference> differences = comparison.run(new Progress(command.err()));
-        if (command.json()) {
-            command.print(
-                    json ->
-                            json.number("configurations", comparison.compared())
-                                    .array(
-                                            "differences",
-                                            differences,
-                                            (array, one) ->
-                                                    array.element(members -> write(members, one))));
-        } else {
-            if (!differences.isEmpty()) {
-                TextTable table =
-                        new TextTable("CONFIGURATION", "DIFFERENCE", "MD5 THERE", "MD5 HERE");
-                for (Difference one : differences) {
-                    table.row(one.key().toString(), one.description(), one.there(), one.here());
-                }
-                table.print(command.out());
+        int compared = comparison.compared();
+        command.result(
+                json ->
+                        json.number("configurations", compared)
+                                .objects("differences", differences, MigrateCli::write));
+        if (!differences.isEmpty()) {
+            TextTable table = new TextTable("CONFIGURATION", "DIFFERENCE", "MD5 THERE", "MD5 HERE");
+            for (Difference one : differences) {
+                table.row(one.key().toString(), one.description(), one.there(), one.here());
             }
-            command.out()
-                    .println(
-                            comparison.compared()
-                                    + " configurations, "
-                                    + differences.size()
-                                    + " differences");
+            command.table(table);
         }
+        command.line(compared + " configurations, " + differences.size() + " differences");
         return differences.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
 
@@ -127,19 +116,9 @@ public final class MigrateCli {
     }
 
     private static void print(OutputFormat format, ImportReport report) {
-        TextTable table =
-                new TextTable(
-                        Stream.concat(
-                                        Stream.of(""),
-                                        Arrays.stream(ImportResult.values()).map(Enum::name))
-                                .toArray(String[]::new));
+        TextTable table = new TextTable(row("", ImportResult::name));
         for (ImportReport.Kind kind : ImportReport.Kind.values()) {
-            table.row(
-                    Stream.concat(
-                                    Stream.of(kind.label()),
-                                    Arrays.stream(ImportResult.values())
-                                            .map(one -> String.valueOf(report.count(kind, one))))
-                            .toArray(String[]::new));
+            table.row(row(kind.label(), one -> String.valueOf(report.count(kind, one))));
         }
         table.print(format.out());
         if (!report.open().isEmpty()) {
@@ -156,25 +135,23 @@ public final class MigrateCli {
         }
     }
 
-    private static void printJson(OutputFormat format, ImportReport report) {
-        format.print(
-                json -> {
-                    for (ImportReport.Kind kind : ImportReport.Kind.values()) {
-                        json.object(
-                                kind.label().replace(" r", "R"),
-                                counts -> {
-                                    for (ImportResult one : ImportResult.values()) {
-                                        counts.number(
-                                                one.name().toLowerCase(Locale.ROOT),
-                                                report.count(kind, one));
-                                    }
-                                });
-                    }
-                    json.array(
-                            "notImported",
-                            report.open().entrySet(),
-                            (array, entry) -> array.element(one -> writeOpen(one, entry)));
-                });
+    private static void writeReport(JsonWriter json, ImportReport report) {
+        for (ImportReport.Kind kind : ImportReport.Kind.values()) {
+            json.object(
+                    kind.label().replace(" r", "R"),
+                    counts -> {
+                        for (ImportResult one : ImportResult.values()) {
+                            String name = one.name().toLowerCase(Locale.ROOT);
+                            counts.number(name, report.count(kind, one));
+                        }
+                    });
+        }
+        json.objects("notImported", report.open().entrySet(), MigrateCli::writeOpen);
+    }
+
+    private static String[] row(String title, Function<ImportResult, String> cell) {
+        Stream<String> cells = Arrays.stream(ImportResult.values()).map(cell);
+        return Stream.concat(Stream.of(title), cells).toArray(String[]::new);
     }
 
     private static void writeOpen(JsonWriter json, Map.Entry<String, String> entry) {

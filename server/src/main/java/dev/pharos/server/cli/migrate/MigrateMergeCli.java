@@ -57,13 +57,8 @@ final class MigrateMergeCli implements Callable<Integer> {
         StartCheck.database(loaded); // Fails if no database is configured.
         try (DataFolder folder = DataFolder.open(options.data())) {
             merge(folder, loaded, policy);
-            if (format.json()) {
-                format.print(json -> json.flag("merged", true));
-            } else {
-                format.out()
-                        .println(
-                                "the database now contains the configurations of " + folder.path());
-            }
+            format.result(json -> json.flag("merged", true));
+            format.line("the database now contains the configurations of " + folder.path());
             return 0;
         } catch (ConflictException e) {
             print(e);
@@ -107,11 +102,7 @@ final class MigrateMergeCli implements Callable<Integer> {
             format.print(
                     json ->
                             json.flag("merged", false)
-                                    .array(
-                                            "differences",
-                                            e.conflicts(),
-                                            (array, one) ->
-                                                    array.element(members -> write(members, one))));
+                                    .objects("differences", e.conflicts(), MigrateMergeCli::write));
             return;
         }
         TextTable table = new TextTable("CONFIGURATION", "MD5 IN FOLDER", "MD5 IN DATABASE");

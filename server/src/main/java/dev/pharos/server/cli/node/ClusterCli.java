@@ -64,14 +64,9 @@ public final class ClusterCli {
         String nodes = String.join(",", without);
         NodeClient.Response response =
                 node.send("/v1/core/cluster/form", Map.of(), Map.of("without", nodes));
-        if (!response.isSuccess()) {
-            throw node.refused(response);
-        }
-        if (command.json()) {
-            command.print(json -> json.text("without", nodes));
-        } else {
-            command.out().println("the cluster forms without waiting for " + nodes);
-        }
+        node.requireSuccess(response);
+        command.result(json -> json.text("without", nodes));
+        command.line("the cluster forms without waiting for " + nodes);
         return 0;
     }
 

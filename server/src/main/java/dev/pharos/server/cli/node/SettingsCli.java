@@ -53,9 +53,7 @@ public final class SettingsCli implements Callable<Integer> {
             checked = options.check();
             requireStore(checked.loaded());
         } catch (IOException | SettingException e) {
-            if (format.json()) {
-                format.print(json -> json.flag("starts", false).text("problem", e.getMessage()));
-            }
+            format.result(json -> json.flag("starts", false).text("problem", e.getMessage()));
             format.err().println("pharos: " + LogText.escape(String.valueOf(e.getMessage())));
             return ExitCodes.NEGATIVE;
         }
@@ -108,38 +106,24 @@ public final class SettingsCli implements Callable<Integer> {
 
     private void json(JsonWriter json, StartCheck.Checked checked) {
         LoadedSettings loaded = checked.loaded();
-        List<GivenSetting> givenSettings = loaded.givenSettings();
-        json.flag("starts", true)
-                .array(
-                        "settings",
-                        givenSettings.stream().filter(GivenSetting::isEffective).toList(),
-                        (element, one) ->
-                                element.element(
-                                        members -> {
-                                            members.text("key", one.key());
-                                            members.text("value", one.value());
-                                            place(members, one);
-                                        }))
-                .array(
-                        "defaults",
-                        defaults(loaded),
-                        (element, key) ->
-                                element.element(
-                                        members ->
-                                                members.text("key", key.name())
-                                                        .text("value", key.formattedDefault())))
-                .array(
-                        "ignored",
-                        givenSettings.stream().filter(one -> !one.isEffective()).toList(),
-                        (element, one) ->
-                                element.element(
-                                        members -> {
-                                            members.text("name", one.name());
-                                            members.text("reason", one.ignored());
-                                            place(members, one);
-                                        }))
-                .texts("nodes", checked.seedList().map(SettingsCli::nodes).orElse(List.of()))
-                .texts("notes", loaded.notes());
+        List<GivenSetting> given = loaded.givenSettings();
+        List<GivenSetting> effective = given.stream().filter(GivenSetting::isEffective).toList();
+        List<GivenSetting> ignored = given.stream().filter(one -> !one.isEffective()).toList();
+        json.flag("starts", true);
+        json.objects(
+                "settings",
+                effective,
+                (to, one) -> place(to.text("key", one.key()).text("value", one.value()), one));
+        json.objects(
+                "defaults",
+                defaults(loaded),
+                (to, key) -> to.text("key", key.name()).text("value", key.formattedDefault()));
+        json.objects(
+                "ignored",
+                ignored,
+                (to, one) -> place(to.text("name", one.name()).text("reason", one.ignored()), one));
+        json.texts("nodes", checked.seedList().map(SettingsCli::nodes).orElse(List.of()));
+        json.texts("notes", loaded.notes());
     }
 
     private static void place(JsonWriter json, GivenSetting givenSetting) {

@@ -64,15 +64,8 @@ public final class StatusCli implements Callable<Integer> {
                                     .number("services", counts.number("serviceCount", 0))
                                     .number("instances", counts.number("instanceCount", 0))
                                     .number("clients", counts.number("clientCount", 0))
-                                    .array(
-                                            "nodes",
-                                            members,
-                                            (array, member) ->
-                                                    array.element(one -> member(one, member)))
-                                    .array(
-                                            "findings",
-                                            findings,
-                                            (array, it) -> array.element(one -> finding(one, it))));
+                                    .objects("nodes", members, StatusCli::member)
+                                    .objects("findings", findings, StatusCli::finding));
         } else {
             String taken = only.isPresent() ? "some" : "no";
             String writes = only.map(part -> "writes of " + part).orElse("durable writes");

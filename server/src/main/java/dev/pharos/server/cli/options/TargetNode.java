@@ -100,18 +100,14 @@ public final class TargetNode {
         }
         Path folder = data();
         Optional<String> token = DataFolder.operatorToken(folder);
-        return DataFolder.runningNodeUrl(folder)
-                .map(
-                        base ->
-                                NodeClient.forOwnNode(base, TlsOptions.ofOwnNode(folder))
-                                        .withToken(token))
-                .orElseThrow(
-                        () ->
-                                new NodeClient.UnreachableException(
-                                        "no node runs on "
-                                                + folder.toAbsolutePath().normalize()
-                                                + " (start it, or select another node with --server"
-                                                + " HOST:PORT or --data DIR)"));
+        Optional<String> url = DataFolder.runningNodeUrl(folder);
+        if (url.isEmpty()) {
+            String hint =
+                    " (start it, or select another node with --server HOST:PORT or --data DIR)";
+            throw new NodeClient.UnreachableException(
+                    "no node runs on " + folder.toAbsolutePath().normalize() + hint);
+        }
+        return NodeClient.forOwnNode(url.get(), TlsOptions.ofOwnNode(folder)).withToken(token);
     }
 
     /** Returns the selected data folder. It is meaningful only if the node runs on this machine. */

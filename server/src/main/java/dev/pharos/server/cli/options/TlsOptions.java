@@ -69,15 +69,12 @@ public final class TlsOptions {
      * certificate that the node has written into that folder.
      */
     static ClientTls ofOwnNode(Path folder) {
-        return new ClientTls(
-                Optional.empty(),
-                DataFolder.operatorCertificate(folder)
-                        .map(
-                                file ->
-                                        new CertificateFiles(
-                                                new NamedFile("the node's data folder", file),
-                                                Optional.empty(),
-                                                CertificateFiles.Passwords.NONE,
-                                                "")));
+        Optional<Path> certificate = DataFolder.operatorCertificate(folder);
+        return new ClientTls(Optional.empty(), certificate.map(TlsOptions::issued));
+    }
+
+    private static CertificateFiles issued(Path file) {
+        NamedFile named = new NamedFile("the node's data folder", file);
+        return new CertificateFiles(named, Optional.empty(), CertificateFiles.Passwords.NONE, "");
     }
 }

@@ -8,7 +8,7 @@ public final class Progress {
     private static final long INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
 
     private final PrintWriter out;
-    private String subject = "";
+    private String label = "";
     private long printedNanos = System.nanoTime();
 
     public Progress(PrintWriter out) {
@@ -17,7 +17,7 @@ public final class Progress {
 
     /** Sets the label for the following progress lines. */
     public Progress of(String next) {
-        subject = next;
+        label = next;
         return this;
     }
 
@@ -25,7 +25,7 @@ public final class Progress {
         long now = System.nanoTime();
         if (done < all && now - printedNanos >= INTERVAL_NANOS) {
             printedNanos = now;
-            out.println(subject + ": " + done + " of " + all);
+            out.println(label + ": " + done + " of " + all);
         }
     }
 }

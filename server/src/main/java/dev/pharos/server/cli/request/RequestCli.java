@@ -209,12 +209,7 @@ public final class RequestCli {
         Namespace namespace = Namespace.of(request.text("namespaceId", ""));
         List<ConfigKey> known =
                 request.objects("changes").stream()
-                        .map(
-                                one ->
-                                        new ConfigKey(
-                                                namespace,
-                                                one.text("groupName", ""),
-                                                one.text("dataId", "")))
+                        .map(one -> OpsClient.key(namespace, one))
                         .toList();
         List<Edit> edits = options.edits(ops, namespace, files == null ? List.of() : files, known);
         for (String name : dropped == null ? List.<String>of() : dropped) {
@@ -292,15 +287,9 @@ public final class RequestCli {
                             + ops.command("request show " + id)
                             + ", and give the --revision that it prints");
         }
-        return report(
-                ops,
-                "approved",
-                ops.step(
-                        "POST",
-                        "approve",
-                        id,
-                        Map.of("revision", String.valueOf(revision.orElse(1)), "text", text)),
-                command);
+        Map<String, String> form =
+                Map.of("revision", String.valueOf(revision.orElse(1)), "text", text);
+        return report(ops, "approved", ops.step("POST", "approve", id, form), command);
     }
 
     @Command(

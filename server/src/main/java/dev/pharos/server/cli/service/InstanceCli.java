@@ -65,17 +65,8 @@ abstract sealed class InstanceCli implements Callable<Integer> {
         if (!parts.matches()) {
             throw new IOException(address + " (expected: IP:PORT)");
         }
-        Map<String, String> place =
-                new TreeMap<>(
-                        Map.of(
-                                "serviceName",
-                                service,
-                                "groupName",
-                                group,
-                                "namespaceId",
-                                namespace,
-                                "clusterName",
-                                cluster));
+        Map<String, String> place = new TreeMap<>(Map.of("serviceName", service));
+        place.putAll(Map.of("groupName", group, "namespaceId", namespace, "clusterName", cluster));
         OpsClient ops = command.ops();
         Map<String, String> search = new TreeMap<>(place);
         search.put("address", address);
@@ -89,16 +80,10 @@ abstract sealed class InstanceCli implements Callable<Integer> {
                                 .orElseThrow()
                                 .objects("pageItems");
         if (found.isEmpty()) {
+            String hint = ops.command("service find " + address);
             command.note(
-                    "pharos: "
-                            + service
-                            + " has no instance "
-                            + address
-                            + " in the cluster "
-                            + cluster
-                            + " (see "
-                            + ops.command("service find " + address)
-                            + ")");
+                    "pharos: %s has no instance %s in the cluster %s (see %s)"
+                            .formatted(service, address, cluster, hint));
             return ExitCodes.NEGATIVE;
         }
         place.put("ip", parts.group(1));
@@ -111,19 +96,10 @@ abstract sealed class InstanceCli implements Callable<Integer> {
 
     /** Returns the command line that runs another subcommand on the same instance. */
     String command(OpsClient ops, String verb) {
-        return ops.command(
-                String.join(
-                        " ",
-                        "service",
-                        verb,
-                        Words.quoted(service),
-                        address,
-                        "--group",
-                        Words.quoted(group),
-                        "--namespace",
-                        Words.quoted(namespace),
-                        "--cluster",
-                        Words.quoted(cluster)));
+        String words = "service " + verb + " " + Words.quoted(service) + " " + address;
+        String place =
+                " --group " + Words.quoted(group) + " --namespace " + Words.quoted(namespace);
+        return ops.command(words + place + " --cluster " + Words.quoted(cluster));
     }
 
     String name() {

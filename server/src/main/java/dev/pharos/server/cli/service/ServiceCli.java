@@ -58,19 +58,13 @@ public final class ServiceCli {
                     String namespace)
             throws IOException {
         List<JsonObject> services = all(command.node(), namespace);
-        if (command.json()) {
-            command.print(json -> json.raw("services", TargetNode.toJsonArray(services)));
-        } else {
-            TextTable table = new TextTable("GROUP", "SERVICE", "INSTANCES", "HEALTHY");
-            for (JsonObject service : services) {
-                table.row(
-                        group(service),
-                        name(service),
-                        service.text("ipCount", "0"),
-                        String.valueOf(healthy(service)));
-            }
-            table.print(command.out());
+        command.result(json -> json.raw("services", TargetNode.toJsonArray(services)));
+        TextTable table = new TextTable("GROUP", "SERVICE", "INSTANCES", "HEALTHY");
+        for (JsonObject one : services) {
+            String healthy = String.valueOf(one.number("healthyInstanceCount", 0));
+            table.row(group(one), one.text("name", ""), one.text("ipCount", "0"), healthy);
         }
+        command.table(table);
         return 0;
     }
 
@@ -208,17 +202,11 @@ public final class ServiceCli {
         private int last;
 
         Map<String, String> parameters() {
-            return Map.of(
-                    "serviceName",
-                    service,
-                    "groupName",
-                    group,
-                    "namespaceId",
-                    namespace,
-                    "address",
-                    address,
-                    "pageSize",
-                    String.valueOf(last));
+            Map<String, String> all = new HashMap<>();
+            all.putAll(
+                    Map.of("serviceName", service, "groupName", group, "namespaceId", namespace));
+            all.putAll(Map.of("address", address, "pageSize", String.valueOf(last)));
+            return all;
         }
     }
 
@@ -372,13 +360,5 @@ public final class ServiceCli {
 
     private static String group(JsonObject service) {
         return service.text("groupName", "");
-    }
-
-    private static String name(JsonObject service) {
-        return service.text("name", "");
-    }
-
-    private static long healthy(JsonObject service) {
-        return service.number("healthyInstanceCount", 0);
     }
 }

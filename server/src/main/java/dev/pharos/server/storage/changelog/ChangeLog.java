@@ -161,13 +161,10 @@ public record ChangeLog(CommandCodec codec) {
     public Head lock(Session session, List<Session.Query> others) throws SQLException {
         List<Head> head = new ArrayList<>();
         List<Session.Query> all = new ArrayList<>();
+        String select = "SELECT revision, " + MysqlSql.NOW_SECONDS + ", " + MysqlSql.IS_WRITABLE;
         all.add(
                 new Session.Query(
-                        "SELECT revision, "
-                                + MysqlSql.NOW_SECONDS
-                                + ", "
-                                + MysqlSql.IS_WRITABLE
-                                + " FROM pharos_state WHERE id = 1 FOR UPDATE",
+                        select + " FROM pharos_state WHERE id = 1 FOR UPDATE",
                         List.of(),
                         row -> {
                             requireWritable(row.number(3));
@@ -221,15 +218,10 @@ public record ChangeLog(CommandCodec codec) {
      * database is read-only.
      */
     public void probe(Session session) throws SQLException {
-        List<Long> isWritable =
-                session.send(
-                        List.of(
-                                new WriteBatch.Statement(
-                                        "UPDATE pharos_state SET revision = revision WHERE id = 1",
-                                        List.of()),
-                                new WriteBatch.Statement(
-                                        "SELECT " + MysqlSql.IS_WRITABLE, List.of())));
-        requireWritable(isWritable.getFirst());
+        String sql = "UPDATE pharos_state SET revision = revision WHERE id = 1";
+        var update = new WriteBatch.Statement(sql, List.of());
+        var isWritable = new WriteBatch.Statement("SELECT " + MysqlSql.IS_WRITABLE, List.of());
+        requireWritable(session.send(List.of(update, isWritable)).getFirst());
     }
 
     /**
@@ -271,17 +263,13 @@ public record ChangeLog(CommandCodec codec) {
                 "SELECT revision, operation_id, config_id, history_id, "
                         + MysqlSql.seconds("gmt_create")
                         + ", command FROM pharos_change WHERE revision > ? ORDER BY revision",
-                row ->
-                        consumer.accept(
-                                new Change(
-                                        uuid(row.bytes(2)).orElseThrow(),
-                                        decode(row),
-                                        new CommitStamp(
-                                                row.number(1),
-                                                row.number(3),
-                                                row.number(4),
-                                                row.millis(5)))),
+                row -> consumer.accept(change(row)),
                 revision);
+    }
+
+    private Change change(ResultRow row) throws SQLException {
+        var stamp = new CommitStamp(row.number(1), row.number(3), row.number(4), row.millis(5));
+        return new Change(uuid(row.bytes(2)).orElseThrow(), decode(row), stamp);
     }
 
     private ConfigCommand decode(ResultRow row) throws SQLException {

@@ -6,6 +6,7 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.spi.store.SafeguardStore;
 import dev.pharos.server.storage.connection.Connector;
+import dev.pharos.server.storage.connection.ResultRow;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.mysql.MysqlErrors;
 import dev.pharos.server.storage.mysql.MysqlSql;
@@ -32,24 +33,27 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
 
     @Override
     public Set<Safeguard> read() {
-        return inSession(
-                session -> {
-                    Set<Safeguard> found = new HashSet<>();
-                    // Ignores rows of unknown kinds, which a later release may have written.
-                    if (exists(session)) {
-                        session.each(
-                                "SELECT kind, namespace_id FROM pharos_safeguard",
-                                row -> {
-                                    for (Safeguard.Kind kind : Safeguard.Kind.values()) {
-                                        if (kind.name().equals(row.text(1))) {
-                                            found.add(
-                                                    new Safeguard(kind, Namespace.of(row.text(2))));
-                                        }
-                                    }
-                                });
-                    }
-                    return found;
-                });
+        return inSession(SafeguardTable::readAll);
+    }
+
+    private static Set<Safeguard> readAll(Session session) throws SQLException {
+        Set<Safeguard> found = new HashSet<>();
+        if (exists(session)) {
+            session.each(
+                    "SELECT kind, namespace_id FROM pharos_safeguard", row -> collect(row, found));
+        }
+        return found;
+    }
+
+    /**
+     * Adds the safeguard of a row. Ignores unknown kinds, which a later release may have written.
+     */
+    private static void collect(ResultRow row, Set<Safeguard> found) throws SQLException {
+        for (Safeguard.Kind kind : Safeguard.Kind.values()) {
+            if (kind.name().equals(row.text(1))) {
+                found.add(new Safeguard(kind, Namespace.of(row.text(2))));
+            }
+        }
     }
 
     @Override
@@ -71,16 +75,13 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
 
     @Override
     public void remove(Safeguard safeguard) {
+        String delete = "DELETE FROM pharos_safeguard WHERE kind = ? AND namespace_id = ?";
+        String kind = safeguard.kind().name();
+        String namespace = safeguard.namespace().id();
         inSession(
                 session -> {
                     session.requireWritable();
-                    return exists(session)
-                            ? session.update(
-                                    "DELETE FROM pharos_safeguard WHERE kind = ? AND namespace_id ="
-                                            + " ?",
-                                    safeguard.kind().name(),
-                                    safeguard.namespace().id())
-                            : 0;
+                    return exists(session) ? session.update(delete, kind, namespace) : 0;
                 });
     }
 

@@ -47,7 +47,7 @@ public final class SchemaMigrations {
             throw new SQLException("another node is changing the tables");
         }
         try {
-            int done = script(session, TableColumns.read(session));
+            int done = (int) script(session, TableColumns.read(session));
             for (int next = done; next < SCRIPTS.size(); next++) {
                 run(session, next);
             }
@@ -66,15 +66,9 @@ public final class SchemaMigrations {
         return script(session, columns) >= SCRIPTS.size();
     }
 
-    private static int script(Session session, TableColumns columns) throws SQLException {
+    private static long script(Session session, TableColumns columns) throws SQLException {
         return columns.has("pharos_state") && columns.has("pharos_change")
-                ? session
-                        .query(
-                                "SELECT script FROM pharos_state WHERE id = 1",
-                                row -> (int) row.number(1))
-                        .stream()
-                        .findFirst()
-                        .orElse(0)
+                ? session.findNumber("SELECT script FROM pharos_state WHERE id = 1").orElse(0L)
                 : 0;
     }
 

@@ -40,14 +40,9 @@ final class AppliedChanges {
         if (latest.size() == KEPT_MAX) {
             latest.removeFirst();
         }
-        latest.addLast(
-                new Applied(
-                        change.stamp().revision(),
-                        change.operation(),
-                        Submission.targets(change.command()).stream()
-                                .findFirst()
-                                .map(Object::toString)
-                                .orElse("")));
+        List<?> targets = Submission.targets(change.command());
+        String target = targets.isEmpty() ? "" : targets.getFirst().toString();
+        latest.addLast(new Applied(change.stamp().revision(), change.operation(), target));
     }
 
     void clear() {

@@ -254,11 +254,8 @@ public final class ChangeApplier {
         CommitStamp stamp =
                 new CommitStamp(
                         applied.revision(), 0, CommitStamp.NO_ROW, one.command().atMillis());
-        apply(
-                List.of(
-                        new Committed(
-                                new ChangeLog.Change(one.operation(), one.command(), stamp),
-                                one.reply())));
+        ChangeLog.Change change = new ChangeLog.Change(one.operation(), one.command(), stamp);
+        apply(List.of(new Committed(change, one.reply())));
     }
 
     /**

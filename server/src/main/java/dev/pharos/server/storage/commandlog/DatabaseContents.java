@@ -48,16 +48,12 @@ record DatabaseContents(
                     }
                     ContentTable.ofHistory(columns)
                             .forEach(session, (_, key, content) -> consumer.accept(key, content));
-                    changes.after(
-                            session,
-                            0,
-                            change ->
-                                    map(
-                                            change.command(),
-                                            (key, content) -> {
-                                                consumer.accept(key, content);
-                                                return content;
-                                            }));
+                    ContentMapping visit =
+                            (key, content) -> {
+                                consumer.accept(key, content);
+                                return content;
+                            };
+                    changes.after(session, 0, change -> map(change.command(), visit));
                 });
     }
 
@@ -91,20 +87,17 @@ record DatabaseContents(
             case Publish publish when publish.key().isCipher() ->
                     publish.with(
                             mapping.apply(publish.key(), publish.content()), publish.expected());
-            case ReplaceContents(Replacements earlier, long atMillis) ->
-                    new ReplaceContents(
-                            new Replacements(
-                                    earlier.all().stream().map(one -> map(one, mapping)).toList()),
-                            atMillis);
+            case ReplaceContents(Replacements earlier, long atMillis) -> {
+                var mapped = earlier.all().stream().map(one -> map(one, mapping)).toList();
+                yield new ReplaceContents(new Replacements(mapped), atMillis);
+            }
             default -> command;
         };
     }
 
     private static Replacement map(Replacement one, ContentMapping mapping) {
-        return new Replacement(
-                one.key(),
-                one.md5(),
-                mapping.apply(one.key(), ConfigContent.of(one.text(), "", "")).text());
+        String text = mapping.apply(one.key(), ConfigContent.of(one.text(), "", "")).text();
+        return new Replacement(one.key(), one.md5(), text);
     }
 
     @Override

@@ -261,9 +261,8 @@ public final class DatabaseLog implements DatabaseStore {
 
     @Override
     public CompletionStage<Void> barrier() {
-        Optional<Fault> refusal = closed ? Optional.of(STOPPING) : Optional.empty();
-        if (refusal.isPresent()) {
-            return CompletableFuture.failedStage(new FaultException(refusal.get()));
+        if (closed) {
+            return CompletableFuture.failedStage(new FaultException(STOPPING));
         }
         CompletionStage<Void> reply = barriers.add();
         signal.release();

@@ -176,11 +176,8 @@ final class DatabaseStatus {
         }
         Phrase silent =
                 new Phrase("the database does not answer within {millis} ms", "超过 {millis} 毫秒");
-        return refusal()
-                .map(
-                        _ ->
-                                FindingKind.DATABASE_UNREACHABLE.at(
-                                        PLACE, silent.with(SILENCE.toMillis())));
+        Phrase cause = silent.with(SILENCE.toMillis());
+        return refusal().map(_ -> FindingKind.DATABASE_UNREACHABLE.at(PLACE, cause));
     }
 
     /**

@@ -241,13 +241,8 @@ final class GroupWriter {
         applier.apply(results.stream().flatMap(GroupWriter::committed).toList());
         // Refusals are sent only after the earlier changes are applied. So a refused caller can
         // read the conflicting state on this node.
-        var _ =
-                applier.settled()
-                        .whenComplete(
-                                (_, _) ->
-                                        results.stream()
-                                                .filter(result -> result.rows().isEmpty())
-                                                .forEach(GroupWriter::answer));
+        List<Result> unwritten = results.stream().filter(one -> one.rows().isEmpty()).toList();
+        var _ = applier.settled().whenComplete((_, _) -> unwritten.forEach(GroupWriter::answer));
     }
 
     /**
@@ -266,18 +261,14 @@ final class GroupWriter {
      * change, so it completes when all changes are applied.
      */
     private static Stream<ChangeApplier.Committed> committed(Result result) {
-        Logged last = result.rows().isEmpty() ? null : result.rows().getLast();
-        return result.rows().stream()
-                .map(
-                        row ->
-                                new ChangeApplier.Committed(
-                                        new ChangeLog.Change(
-                                                row.operation(),
-                                                row.command(),
-                                                row.written().stamp()),
-                                        row.equals(last)
-                                                ? result.submission().reply()
-                                                : new CompletableFuture<>()));
+        return result.rows().stream().map(row -> committed(result, row));
+    }
+
+    private static ChangeApplier.Committed committed(Result result, Logged row) {
+        var change = new ChangeLog.Change(row.operation(), row.command(), row.written().stamp());
+        boolean isLast = row.equals(result.rows().getLast());
+        var reply = isLast ? result.submission().reply() : new CompletableFuture<ConfigOutcome>();
+        return new ChangeApplier.Committed(change, reply);
     }
 
     private static void answer(Result result) {

@@ -22,9 +22,6 @@ public final class TableColumns {
     private final Map<String, Map<String, Long>> tables = new HashMap<>();
     private final ColumnZone urlZone;
 
-    /** A column of a table. {@code length} is its maximum number of characters. */
-    private record Column(String table, String name, long length) {}
-
     private TableColumns(ColumnZone urlZone) {
         this.urlZone = urlZone;
     }
@@ -32,22 +29,17 @@ public final class TableColumns {
     /** Reads the tables of the current database. */
     public static TableColumns read(Session session) throws SQLException {
         TableColumns all = new TableColumns(session.urlZone());
-        List<Column> columns =
-                session.query(
-                        "SELECT table_name, column_name, character_maximum_length FROM"
-                                + " information_schema.columns WHERE "
-                                + MysqlSql.IN_THIS_SCHEMA,
-                        row ->
-                                new Column(
-                                        row.text(1).toLowerCase(Locale.ROOT),
-                                        row.text(2).toLowerCase(Locale.ROOT),
-                                        row.number(3)));
-        for (Column column : columns) {
-            all.tables
-                    .computeIfAbsent(column.table(), _ -> new HashMap<>())
-                    .put(column.name(), column.length());
-        }
+        session.each(
+                "SELECT table_name, column_name, character_maximum_length FROM"
+                        + " information_schema.columns WHERE "
+                        + MysqlSql.IN_THIS_SCHEMA,
+                all::add);
         return all;
+    }
+
+    private void add(ResultRow row) throws SQLException {
+        tables.computeIfAbsent(row.text(1).toLowerCase(Locale.ROOT), _ -> new HashMap<>())
+                .put(row.text(2).toLowerCase(Locale.ROOT), row.number(3));
     }
 
     /** Returns a message if one of Nacos' required tables is missing, and otherwise empty. */

@@ -32,7 +32,11 @@ record ReplacedVersions(List<ConfigView> views, int removed) {
      * Identifies a formal version or a gray release. {@code grayName} is empty for a formal
      * version.
      */
-    private record Version(ConfigKey key, String grayName, String md5) {}
+    private record Version(ConfigKey key, String grayName, String md5) {
+        Version withMd5(String other) {
+            return new Version(key, grayName, other);
+        }
+    }
 
     /**
      * Finds the served versions that the tables have lost. A version that was only encrypted or
@@ -55,13 +59,7 @@ record ReplacedVersions(List<ConfigView> views, int removed) {
                 (version, content) ->
                         !kept.contains(version)
                                 && decryption.storedMd5s(version.key(), content).stream()
-                                        .noneMatch(
-                                                md5 ->
-                                                        kept.contains(
-                                                                new Version(
-                                                                        version.key(),
-                                                                        version.grayName(),
-                                                                        md5)));
+                                        .noneMatch(md5 -> kept.contains(version.withMd5(md5)));
         List<ConfigView> views = new ArrayList<>();
         int removed = 0;
         for (ConfigView view : served.views()) {

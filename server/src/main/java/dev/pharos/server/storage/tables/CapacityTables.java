@@ -87,15 +87,10 @@ record CapacityTables(ColumnZone zone) {
                             .time("gmt_modified", atMillis, zone));
             return;
         }
+        String set = " SET quota = ?, max_size = ?, max_aggr_count = ?, max_aggr_size = ?";
+        String where = " WHERE " + column(scope.kind()) + " = ?";
         batch.add(
-                "UPDATE "
-                        + table
-                        + " SET quota = ?, max_size = ?, max_aggr_count = ?, max_aggr_size = ?,"
-                        + " gmt_modified = "
-                        + zone.place()
-                        + " WHERE "
-                        + column(scope.kind())
-                        + " = ?",
+                "UPDATE " + table + set + ", gmt_modified = " + zone.place() + where,
                 capacity.quota(),
                 capacity.contentMax(),
                 capacity.aggregatesMax(),

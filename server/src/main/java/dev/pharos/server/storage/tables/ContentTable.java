@@ -73,22 +73,16 @@ public record ContentTable(String name, String id, String dataKey) {
     private void select(
             Session session, String condition, ContentConsumer consumer, Object... values)
             throws SQLException {
+        String columns = id + ", tenant_id, group_id, data_id, content, " + dataKey;
         session.each(
-                "SELECT "
-                        + id
-                        + ", tenant_id, group_id, data_id, content, "
-                        + dataKey
-                        + " FROM "
-                        + name
-                        + " WHERE "
-                        + condition,
+                "SELECT " + columns + " FROM " + name + " WHERE " + condition,
                 row -> {
                     ConfigKey key =
                             new ConfigKey(Namespace.of(row.text(2)), row.text(3), row.text(4));
                     // The column may ignore case, so the query can match other names too.
                     if (key.isCipher()) {
-                        consumer.accept(
-                                row.number(1), key, ConfigContent.of(row.text(5), "", row.text(6)));
+                        ConfigContent content = ConfigContent.of(row.text(5), "", row.text(6));
+                        consumer.accept(row.number(1), key, content);
                     }
                 },
                 values);

@@ -197,16 +197,9 @@ public final class DatabaseInspector {
                         .stream()
                         .filter(EXPRESSION.asPredicate())
                         .toList();
-        return found.stream()
-                .findFirst()
-                .map(
-                        first ->
-                                new OddRows(
-                                        "permission with a regular expression",
-                                        found.size(),
-                                        first,
-                                        "Pharos treats only * as a wildcard, so they allow less"
-                                                + " than in Nacos"));
+        String kind = "permission with a regular expression";
+        String effect = "Pharos treats only * as a wildcard, so they allow less than in Nacos";
+        return found.stream().findFirst().map(one -> new OddRows(kind, found.size(), one, effect));
     }
 
     /**
@@ -217,17 +210,12 @@ public final class DatabaseInspector {
             throws SQLException {
         ZoneOffset own = ZoneOffset.ofTotalSeconds((int) session.number(MysqlSql.ZONE_OFFSET));
         Instant now = Instant.ofEpochSecond(session.number("SELECT " + MysqlSql.NOW_SECONDS));
+        boolean isForConfigs = columns.configZone().zone().isPresent();
+        String what = isForConfigs ? "configurations and their history" : "the history";
         return columns.urlZone()
                 .zone()
                 .filter(zone -> !zone.getRules().getOffset(now).equals(own))
-                .map(
-                        zone ->
-                                ZONE_NOTE.formatted(
-                                        columns.configZone().zone().isPresent()
-                                                ? "configurations and their history"
-                                                : "the history",
-                                        zone,
-                                        ZoneId.ofOffset("UTC", own)));
+                .map(zone -> ZONE_NOTE.formatted(what, zone, ZoneId.ofOffset("UTC", own)));
     }
 
     /**

@@ -159,29 +159,20 @@ public final class FormalTable {
             some.forEach(key -> values.add(key.dataId()));
         }
         Map<Long, List<String>> labels = new HashMap<>();
+        String ofLabels = " WHERE id IN (SELECT id FROM " + NAME + conditions + ") ORDER BY nid";
+        Session.RowConsumer collect =
+                row -> {
+                    Stored one = read(row, labels);
+                    ConfigKey key = one.config().key();
+                    if (keys.contains(key)) { // The query may ignore case.
+                        List<Stored> same = found.computeIfAbsent(key, _ -> new ArrayList<>());
+                        same.add(one);
+                        same.sort(PREFERENCE.reversed());
+                    }
+                };
         return List.of(
-                new Session.Query(
-                        SELECT_LABELS
-                                + " WHERE id IN (SELECT id FROM "
-                                + NAME
-                                + conditions
-                                + ") ORDER BY nid",
-                        values,
-                        row -> addLabel(labels, row)),
-                new Session.Query(
-                        select + conditions + " FOR UPDATE",
-                        values,
-                        row -> {
-                            Stored one = read(row, labels);
-                            // The query may ignore case, so checks for an exact match.
-                            if (keys.contains(one.config().key())) {
-                                List<Stored> same =
-                                        found.computeIfAbsent(
-                                                one.config().key(), _ -> new ArrayList<>());
-                                same.add(one);
-                                same.sort(PREFERENCE.reversed());
-                            }
-                        }));
+                new Session.Query(SELECT_LABELS + ofLabels, values, row -> addLabel(labels, row)),
+                new Session.Query(select + conditions + " FOR UPDATE", values, collect));
     }
 
     private Stored read(ResultRow row, Map<Long, List<String>> labels) throws SQLException {

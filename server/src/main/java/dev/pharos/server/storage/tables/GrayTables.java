@@ -197,14 +197,10 @@ final class GrayTables {
                 };
         List<String> wanted = List.of(key.dataId(), key.group(), tenant, value);
         List<Long> ids = new ArrayList<>();
+        String select = "SELECT id, data_id, group_id, tenant_id, " + name + " FROM " + table;
+        String where = " WHERE data_id = ? AND group_id = ? AND tenant_id = ? AND " + name + " = ?";
         session.each(
-                "SELECT id, data_id, group_id, tenant_id, "
-                        + name
-                        + " FROM "
-                        + table
-                        + " WHERE data_id = ? AND group_id = ? AND tenant_id = ? AND "
-                        + name
-                        + " = ? FOR UPDATE",
+                select + where + " FOR UPDATE",
                 row -> {
                     List<String> found =
                             List.of(row.text(2), row.text(3), row.text(4), row.text(5));

@@ -66,11 +66,9 @@ final class NamespaceTable {
     }
 
     void update(WriteBatch batch, NamespaceDefinition definition) {
+        String set = " SET tenant_name = ?, tenant_desc = ?, gmt_modified = ?";
         batch.add(
-                "UPDATE "
-                        + NAME
-                        + " SET tenant_name = ?, tenant_desc = ?, gmt_modified = ?"
-                        + WHERE,
+                "UPDATE " + NAME + set + WHERE,
                 definition.name(),
                 definition.desc(),
                 definition.flaggedMillis(),

@@ -12,11 +12,13 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import java.sql.SQLException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 
 /**
  * Compares the state of a node with the tables, as they were at the start of a transaction.
@@ -78,21 +80,7 @@ public final class TableComparison {
         this.session = session;
         Tables tables = Tables.open(session, TableColumns.read(session));
         tables.formal()
-                .summaries(
-                        session,
-                        depth == Depth.CONTENT,
-                        depth == Depth.LENGTH,
-                        row ->
-                                rows.merge(
-                                        row.stored().config().key(),
-                                        row,
-                                        (one, other) ->
-                                                FormalTable.PREFERENCE.compare(
-                                                                        one.stored(),
-                                                                        other.stored())
-                                                                >= 0
-                                                        ? one
-                                                        : other));
+                .summaries(session, depth == Depth.CONTENT, depth == Depth.LENGTH, this::add);
         tables.grays(session).forEach(one -> put(others, one.key(), one.release()));
         tables.namespaces(session).forEach(one -> put(others, one));
     }
@@ -124,16 +112,16 @@ public final class TableComparison {
         ours.keySet().stream()
                 .filter(item -> !others.containsKey(item) && !ignored.contains(item.target()))
                 .forEach(missing::add);
-        return new Differences(
-                missing,
-                hasChanges
-                        || !ignored.containsAll(unknown)
-                        || others.entrySet().stream()
-                                .anyMatch(
-                                        one ->
-                                                !ignored.contains(one.getKey().target())
-                                                        && !one.getValue()
-                                                                .equals(ours.get(one.getKey()))));
+        for (Map.Entry<Item, String> other : others.entrySet()) {
+            boolean isIgnored = ignored.contains(other.getKey().target());
+            hasChanges |= !isIgnored && !other.getValue().equals(ours.get(other.getKey()));
+        }
+        return new Differences(missing, hasChanges || !ignored.containsAll(unknown));
+    }
+
+    private void add(FormalTable.Summary row) {
+        var preference = Comparator.comparing(FormalTable.Summary::stored, FormalTable.PREFERENCE);
+        rows.merge(row.stored().config().key(), row, BinaryOperator.maxBy(preference));
     }
 
     private boolean differs(FormalTable.Summary row, Configuration ours) throws SQLException {

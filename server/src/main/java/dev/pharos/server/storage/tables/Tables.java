@@ -44,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 
 /**
@@ -108,10 +109,7 @@ public final class Tables {
                         chosen.merge(
                                 row.config().key(),
                                 new FormalTable.Stored(row.tenant(), pool.apply(row.config())),
-                                (one, other) ->
-                                        FormalTable.PREFERENCE.compare(one, other) >= 0
-                                                ? one
-                                                : other));
+                                BinaryOperator.maxBy(FormalTable.PREFERENCE)));
         Map<ConfigKey, List<GrayRelease>> grays = new HashMap<>();
         for (GrayTables.Stored one : gray.all(session)) {
             grays.computeIfAbsent(one.key(), _ -> new ArrayList<>()).add(one.release());
@@ -120,13 +118,8 @@ public final class Tables {
         chosen.forEach(
                 (key, row) -> {
                     List<GrayRelease> own = grays.remove(key);
-                    String type = row.config().content().type();
-                    views.add(
-                            new ConfigView(
-                                    key,
-                                    Optional.of(row.config()),
-                                    own == null ? List.of() : typed(own, type),
-                                    revision));
+                    own = own == null ? List.of() : typed(own, row.config().content().type());
+                    views.add(new ConfigView(key, Optional.of(row.config()), own, revision));
                 });
         grays.forEach(
                 (key, own) -> views.add(new ConfigView(key, Optional.empty(), own, revision)));
@@ -153,20 +146,13 @@ public final class Tables {
      * column.
      */
     private static List<GrayRelease> typed(List<GrayRelease> releases, String type) {
-        return releases.stream()
-                .map(
-                        one ->
-                                new GrayRelease(
-                                        one.rule(),
-                                        one.id(),
-                                        ConfigContent.of(
-                                                one.content().text(),
-                                                type,
-                                                one.content().encryptedKey()),
-                                        one.app(),
-                                        one.created(),
-                                        one.modified()))
-                .toList();
+        return releases.stream().map(one -> typed(one, type)).toList();
+    }
+
+    private static GrayRelease typed(GrayRelease one, String type) {
+        var content = ConfigContent.of(one.content().text(), type, one.content().encryptedKey());
+        return new GrayRelease(
+                one.rule(), one.id(), content, one.app(), one.created(), one.modified());
     }
 
     /**

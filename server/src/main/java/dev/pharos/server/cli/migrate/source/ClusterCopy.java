@@ -38,17 +38,16 @@ public record ClusterCopy(
      * all other members as strings.
      */
     public String checkerJson() {
-        byte[] json =
-                JsonWriter.object(
-                        members ->
-                                checker.forEach(
-                                        (name, value) -> {
-                                            if (name.equals(CODE)) {
-                                                members.number(name, Long.parseLong(value));
-                                            } else {
-                                                members.text(name, value);
-                                            }
-                                        }));
-        return new String(json, StandardCharsets.UTF_8);
+        return new String(JsonWriter.object(this::writeChecker), StandardCharsets.UTF_8);
+    }
+
+    private void writeChecker(JsonWriter json) {
+        for (Map.Entry<String, String> member : checker.entrySet()) {
+            if (member.getKey().equals(CODE)) {
+                json.number(CODE, Long.parseLong(member.getValue()));
+            } else {
+                json.text(member.getKey(), member.getValue());
+            }
+        }
     }
 }

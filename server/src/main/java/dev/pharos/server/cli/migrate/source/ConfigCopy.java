@@ -42,14 +42,13 @@ public record ConfigCopy(
         if (!tags.isEmpty()) {
             metadata.put(TAGS, tags);
         }
-        return new ConfigCopy(
-                ConfigContent.of(
-                        json.text("content", ""),
-                        json.text("type", ""),
-                        json.text("encryptedDataKey", "")),
-                json.text("md5", ""),
-                metadata,
-                json.text("createUser", ""));
+        String author = json.text("createUser", "");
+        return new ConfigCopy(contentOf(json), json.text("md5", ""), metadata, author);
+    }
+
+    static ConfigContent contentOf(JsonObject json) {
+        String key = json.text("encryptedDataKey", "");
+        return ConfigContent.of(json.text("content", ""), json.text("type", ""), key);
     }
 
     /** Returns whether both copies have the same content and metadata. */

@@ -44,9 +44,7 @@ final class Pages {
             if (response.isSuccess() && response.body().isBlank()) {
                 return all;
             }
-            if (!response.isSuccess()) {
-                throw node.refused(response);
-            }
+            node.requireSuccess(response);
             JsonObject one = page.apply(Json.parse(response.body()));
             List<JsonObject> items = one.objects(list);
             all.addAll(items);

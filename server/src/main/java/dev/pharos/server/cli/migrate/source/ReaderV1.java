@@ -8,6 +8,7 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.client.OpsClient;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
@@ -62,18 +63,9 @@ public final class ReaderV1 implements ServerReader {
 
     @Override
     public List<ConfigKey> configs(Namespace namespace) throws IOException {
-        Map<String, String> search =
-                Map.of(
-                        "search",
-                        "accurate",
-                        "dataId",
-                        "",
-                        "group",
-                        "",
-                        "tenant",
-                        tenant(namespace));
-        return Pages.all(node, CONFIGS, search, UnaryOperator.identity(), "pageItems", "totalCount")
-                .stream()
+        String tenant = tenant(namespace);
+        var search = Map.of("search", "accurate", "dataId", "", "group", "", "tenant", tenant);
+        return pages(CONFIGS, search, "pageItems", "totalCount").stream()
                 .map(one -> new ConfigKey(namespace, one.text("group", ""), one.text("dataId", "")))
                 .distinct()
                 .toList();
@@ -90,9 +82,7 @@ public final class ReaderV1 implements ServerReader {
         if (isAbsent(response)) {
             return Optional.of("");
         }
-        if (!response.isSuccess()) {
-            throw node.refused(response);
-        }
+        node.requireSuccess(response);
         return Optional.of(ConfigContent.of(response.body(), "", "").md5());
     }
 
@@ -121,53 +111,38 @@ public final class ReaderV1 implements ServerReader {
                     .stream()
                     .toList();
         }
-        Map<String, String> parameters =
-                Map.of(
-                        "dataId", key.dataId(),
-                        "groupName", key.group(),
-                        "namespaceId", key.namespace().id());
-        return node.object(GRAYS, parameters).objects("data").stream()
-                .map(
-                        one -> {
-                            String rule = one.text("rule", "");
-                            return gray(
-                                    one,
-                                    one.text("kind", "").equals("tag")
-                                            ? new GrayRelease.TagRule(rule)
-                                            : new GrayRelease.AddressRule(rule));
-                        })
-                .toList();
+        List<JsonObject> all = node.object(GRAYS, OpsClient.parameters(key)).objects("data");
+        return all.stream().map(one -> gray(one, rule(one))).toList();
+    }
+
+    private static GrayRelease.Rule rule(JsonObject gray) {
+        String rule = gray.text("rule", "");
+        boolean isTag = gray.text("kind", "").equals("tag");
+        return isTag ? new GrayRelease.TagRule(rule) : new GrayRelease.AddressRule(rule);
     }
 
     private static GrayCopy gray(JsonObject json, GrayRelease.Rule rule) {
-        ConfigContent content =
-                ConfigContent.of(
-                        json.text("content", ""),
-                        json.text("type", ""),
-                        json.text("encryptedDataKey", ""));
-        return new GrayCopy(rule, content, json.text("modifyUser", ""));
+        return new GrayCopy(rule, ConfigCopy.contentOf(json), json.text("modifyUser", ""));
     }
 
     @Override
     public List<ServiceName> services(Namespace namespace) throws IOException {
         Map<String, String> search =
                 Map.of("withInstances", "false", "namespaceId", namespace.id());
-        return Pages.all(
-                        node,
-                        CATALOG + "/services",
-                        search,
-                        UnaryOperator.identity(),
-                        "serviceList",
-                        "count")
-                .stream()
-                .map(
-                        one ->
-                                new ServiceName(
-                                        namespace,
-                                        one.text("groupName", ServiceName.DEFAULT_GROUP),
-                                        one.text("name", "")))
+        return pages(CATALOG + "/services", search, "serviceList", "count").stream()
+                .map(one -> serviceName(namespace, one))
                 .distinct()
                 .toList();
+    }
+
+    private static ServiceName serviceName(Namespace namespace, JsonObject json) {
+        String group = json.text("groupName", ServiceName.DEFAULT_GROUP);
+        return new ServiceName(namespace, group, json.text("name", ""));
+    }
+
+    private List<JsonObject> pages(
+            String path, Map<String, String> query, String list, String total) throws IOException {
+        return Pages.all(node, path, query, UnaryOperator.identity(), list, total);
     }
 
     @Override
@@ -187,14 +162,7 @@ public final class ReaderV1 implements ServerReader {
             clusters.put(id, ClusterCopy.of(cluster, "defaultCheckPort", "useIPPort4Check"));
             Map<String, String> search = new TreeMap<>(parameters);
             search.put("clusterName", id);
-            instances.addAll(
-                    Pages.all(
-                            node,
-                            CATALOG + "/instances",
-                            search,
-                            UnaryOperator.identity(),
-                            "list",
-                            "count"));
+            instances.addAll(pages(CATALOG + "/instances", search, "list", "count"));
         }
         ServiceCopy.Definition definition =
                 ServiceCopy.Definition.of(

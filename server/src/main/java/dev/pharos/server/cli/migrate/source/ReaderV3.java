@@ -1,6 +1,5 @@
 package dev.pharos.server.cli.migrate.source;
 
-import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
@@ -8,6 +7,7 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.client.OpsClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,12 +47,7 @@ final class ReaderV3 implements ServerReader {
     @Override
     public List<ConfigKey> configs(Namespace namespace) throws IOException {
         return pages(CONFIG + "/list", namespace).stream()
-                .map(
-                        one ->
-                                new ConfigKey(
-                                        namespace,
-                                        one.text(GROUP_NAME, ""),
-                                        one.text("dataId", "")))
+                .map(one -> OpsClient.key(namespace, one))
                 .distinct()
                 .toList();
     }
@@ -79,32 +74,16 @@ final class ReaderV3 implements ServerReader {
 
     @Override
     public List<GrayCopy> grays(ConfigKey key) throws IOException {
-        return find(CONFIG + "/beta", key)
-                .map(
-                        beta ->
-                                new GrayCopy(
-                                        new GrayRelease.AddressRule(
-                                                Json.parse(beta.text("grayRule", "{}"))
-                                                        .text("expr", "")),
-                                        ConfigContent.of(
-                                                beta.text("content", ""),
-                                                beta.text("type", ""),
-                                                beta.text("encryptedDataKey", "")),
-                                        ""))
-                .stream()
-                .toList();
+        return find(CONFIG + "/beta", key).map(ReaderV3::gray).stream().toList();
+    }
+
+    private static GrayCopy gray(JsonObject beta) {
+        String addresses = Json.parse(beta.text("grayRule", "{}")).text("expr", "");
+        return new GrayCopy(new GrayRelease.AddressRule(addresses), ConfigCopy.contentOf(beta), "");
     }
 
     private Optional<JsonObject> find(String path, ConfigKey key) throws IOException {
-        Map<String, String> parameters =
-                Map.of(
-                        "dataId",
-                        key.dataId(),
-                        GROUP_NAME,
-                        key.group(),
-                        NAMESPACE_ID,
-                        key.namespace().id());
-        NodeClient.Response response = node.find(path, parameters);
+        NodeClient.Response response = node.find(path, OpsClient.parameters(key));
         return ReaderV1.isAbsent(response)
                 ? Optional.empty()
                 : Optional.of(data(node.object(response)));
