@@ -8,11 +8,12 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Makes guessing passwords slow: after some failures of one user from one address, each further
- * attempt has to wait. The longest wait is shorter than the 5 s after which clients of Nacos try
- * again, so that they get in soon after their password is corrected.
+ * Slows down password guessing. After several failed logins for one user from one address, further
+ * attempts are refused for a short time.
  *
- * <p>Limit: the last {@value #KEPT_MAX} pairs. Thread: any; never blocks.
+ * <p>The longest delay is shorter than the 5 s retry interval of Nacos clients, so a client can log
+ * in soon after its password is corrected. At most {@value #KEPT_MAX} pairs of address and user are
+ * tracked. The class is thread-safe and never blocks.
  */
 public final class FailedLogins {
     private static final int FREE = 5;
@@ -36,7 +37,10 @@ public final class FailedLogins {
         this.runtime = runtime;
     }
 
-    /** Returns why an attempt is refused without looking at the password; empty if it may go on. */
+    /**
+     * Returns an error if this attempt comes too soon after failed logins. Returns empty if the
+     * password may be checked.
+     */
     public Optional<Fault> refusal(String ip, String user) {
         Failures before = failures.get(new Attempt(ip, user));
         if (before == null) {

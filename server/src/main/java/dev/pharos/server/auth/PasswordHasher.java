@@ -13,29 +13,35 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Hashes passwords with bcrypt, and compares them. Source: Nacos stores {@code $2a$10$…}; hashes of
- * it are accepted, and it accepts these.
+ * Hashes and verifies passwords with bcrypt. It uses the same format as Nacos ({@code $2a$10$…}),
+ * so Pharos and Nacos accept each other's hashes.
  *
- * <p>Each call takes some 50 ms of a processor, so few run at the same time. Thread: blocks.
+ * <p>Each call blocks and takes about 50 ms of CPU time, so only a few calls run at the same time.
  */
 public final class PasswordHasher {
     private static final int COST = 10;
     private static final int CONCURRENT_MAX =
             Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
-    /** Clients wait this long or longer: after a busy moment, all of them log in at once. */
+    /**
+     * The longest time that a call waits for its turn. It is long because many clients may log in
+     * at once, and they wait at least this long.
+     */
     private static final int WAIT_SECONDS = 30;
 
-    /** More could not be served in that time. */
+    /**
+     * The maximum number of waiting calls. More calls could not be served within {@link
+     * #WAIT_SECONDS}.
+     */
     private static final int WAITING_MAX = 1_000;
 
-    /** Bytes after the 72nd do not count, as in Nacos. */
+    /** Uses only the first 72 bytes of a password, as Nacos does. */
     private static final LongPasswordStrategy TRUNCATED =
             LongPasswordStrategies.truncate(Version.VERSION_2A);
 
     private final Semaphore room = new Semaphore(CONCURRENT_MAX, true);
 
-    /** Fails: {@code Busy}, thrown, when too many calls wait. */
+    /** Hashes a password. Throws a {@code Busy} fault if too many calls are waiting. */
     public String hash(String password) {
         acquire();
         try {
@@ -48,7 +54,10 @@ public final class PasswordHasher {
         }
     }
 
-    /** Returns whether the password belongs to the hash. Fails: as {@link #hash}. */
+    /**
+     * Returns whether the password matches the hash. Throws a {@code Busy} fault if too many calls
+     * are waiting.
+     */
     public boolean matches(String password, String hash) {
         acquire();
         try {
@@ -69,6 +78,6 @@ public final class PasswordHasher {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        throw new FaultException(new Fault.Busy("the queue of logins", WAITING_MAX));
+        throw new FaultException(new Fault.Busy("the login queue", WAITING_MAX));
     }
 }

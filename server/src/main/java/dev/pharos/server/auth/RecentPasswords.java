@@ -11,11 +11,11 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Recognizes passwords that were found right before, in a microsecond: the npm client sends its
- * password with each request, and bcrypt is slow on purpose.
+ * Caches verified passwords, so that checking them again takes only a microsecond. The npm client
+ * sends its password with each request, and bcrypt is deliberately slow.
  *
- * <p>Passwords are kept as codes with a random key of this process. Limit: one for each user.
- * Thread: any; never blocks.
+ * <p>The cache holds one password for each user, as an HMAC with a random key that is private to
+ * this process. The class is thread-safe and never blocks.
  */
 public final class RecentPasswords {
     private static final String ALGORITHM = "HmacSHA256";
@@ -24,7 +24,7 @@ public final class RecentPasswords {
     private final SecretKeySpec key;
     private final Map<String, Remembered> passwords = new ConcurrentHashMap<>();
 
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // these records are never compared with equals
     private record Remembered(String hash, byte[] code) {}
 
     public RecentPasswords() {
@@ -34,9 +34,10 @@ public final class RecentPasswords {
     }
 
     /**
-     * Remembers the right password of a user.
+     * Caches the verified password of a user.
      *
-     * @param hash of the password, as stored; with another one the password is no longer known
+     * @param hash the stored hash of the password. The cache entry is valid only as long as the
+     *     user has this hash.
      */
     public void remember(String user, String hash, String password) {
         passwords.put(user, new Remembered(hash, code(password)));
@@ -54,7 +55,7 @@ public final class RecentPasswords {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);
             return mac.doFinal(password.getBytes(UTF_8));
-        } catch (GeneralSecurityException impossible) { // every JDK has it
+        } catch (GeneralSecurityException impossible) { // every JDK supports HMAC-SHA256
             throw new IllegalStateException(impossible);
         }
     }

@@ -6,23 +6,26 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/** Configured key that signs tokens. Its text form hides it. */
+/** The configured key that signs tokens. {@link #toString} does not reveal the key. */
 public record TokenKey(String base64) {
     /**
-     * Beginnings of keys from Nacos' sample files and documentation: whoever knows them could make
-     * tokens of any user. Source: Nacos up to 2.2.0, and later samples.
+     * The prefixes of keys that are publicly known, from the defaults of Nacos up to 2.2.0 and from
+     * later samples. Anybody could use such a key to forge a token for any user.
      */
     private static final List<String> PUBLISHED =
             List.of("SecretKey0123", "ThisIsMyCustomSecretKey");
 
-    /** Returns the key of a setting; empty if it is not Base64 of enough bytes. */
+    /**
+     * Parses the value of the setting. Returns empty if it is not valid Base64 or the key is too
+     * short.
+     */
     public static Optional<TokenKey> of(String text) {
         return decoded(text)
                 .filter(bytes -> bytes.length >= TokenSigner.KEY_MIN)
                 .map(_ -> new TokenKey(text));
     }
 
-    /** Returns whether everybody can know this key. */
+    /** Returns whether this key is publicly known. */
     public static boolean isPublished(String text) {
         String decoded = decoded(text).map(bytes -> new String(bytes, UTF_8)).orElse("");
         return PUBLISHED.stream()

@@ -17,13 +17,14 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Signs access tokens and verifies them: JSON Web Tokens (RFC 7519) as Nacos makes them, with a
- * shared key. The length of the key decides the algorithm, never the token.
+ * Signs and verifies access tokens. Like in Nacos, they are JSON Web Tokens (RFC 7519) with a
+ * shared key. The algorithm is chosen by the length of the key, and the algorithm named in a token
+ * is ignored.
  *
- * <p>Thread: any; never blocks.
+ * <p>The class is thread-safe and never blocks.
  */
 public final class TokenSigner {
-    /** Shortest key. Unit: bytes. */
+    /** The minimum length of a key, in bytes. */
     public static final int KEY_MIN = 32;
 
     private static final int KEY_384 = 48;
@@ -37,14 +38,15 @@ public final class TokenSigner {
     private final SecretKeySpec key;
 
     /**
-     * Content of a token.
+     * The content of a token.
      *
-     * @param expiresSeconds since 1970
-     * @param mark of the password with which the user logged in; absent in tokens of Nacos
+     * @param expiresSeconds the expiry time, in seconds since 1970
+     * @param mark a digest that identifies the password with which the user logged in. Tokens from
+     *     Nacos do not have it.
      */
     public record Claims(String user, long expiresSeconds, Optional<String> mark) {}
 
-    /** Creates a signer. The key has at least {@link #KEY_MIN} bytes. */
+    /** Creates a signer. The key must have at least {@link #KEY_MIN} bytes. */
     public TokenSigner(byte[] secret) {
         String bits = secret.length >= KEY_512 ? "512" : secret.length >= KEY_384 ? "384" : "256";
         this.algorithm = "HmacSHA" + bits;
@@ -58,7 +60,8 @@ public final class TokenSigner {
     }
 
     /**
-     * Returns the content of a token with a valid signature; whether it has expired is in there.
+     * Returns the content of a token if its signature is valid. The caller must check the expiry
+     * time.
      */
     public Optional<Claims> verify(String token) {
         String[] parts = token.length() > TOKEN_MAX ? new String[0] : token.split("\\.", -1);
@@ -70,7 +73,8 @@ public final class TokenSigner {
             boolean isValid =
                     MessageDigest.isEqual(signature, signature(parts[0] + '.' + parts[1]));
             return isValid ? claims(Base64.getUrlDecoder().decode(parts[1])) : Optional.empty();
-        } catch (IllegalArgumentException | IOException _) { // not Base64, or not JSON
+            // the token is not valid Base64 or JSON
+        } catch (IllegalArgumentException | IOException _) {
             return Optional.empty();
         }
     }

@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
  * Schedules the health checks of all persistent instances, and appends changes of their health to
  * the replicated log.
  *
- * <p>Limit: {@value #RUNNING_MAX} checks run at a time; the others wait. Thread: all state belongs
- * to one loop, but any thread may find the last checks.
+ * <p>At most {@value #RUNNING_MAX} checks run at a time, and further checks wait. All state is
+ * changed on one loop, but any thread may call {@link #find}.
  */
 public final class HealthCheckScheduler implements LastChecks {
     private static final Logger LOG = LoggerFactory.getLogger(HealthCheckScheduler.class);
@@ -57,10 +57,10 @@ public final class HealthCheckScheduler implements LastChecks {
     private long tick;
     private int runningChecks;
 
-    /** One persistent instance. */
+    /** Identifies a persistent instance. */
     private record CheckedInstance(ServiceName service, Instance.Address address) {}
 
-    /** Progress of the checks of one instance. */
+    /** The state of the health checks for one instance. */
     private static final class CheckProgress {
         private HealthCheckState healthCheckState;
         private long dueNanos;
@@ -77,11 +77,10 @@ public final class HealthCheckScheduler implements LastChecks {
     }
 
     /**
-     * Creates a scheduler that is not started.
+     * Creates a scheduler, without starting it.
      *
-     * @param services returns all current services; called once a second
-     * @param leads returns whether this node makes the checks, which only one node of a cluster
-     *     does
+     * @param services returns all current services, and is called once a second
+     * @param leads returns whether this node runs the checks. Only one node in a cluster does.
      */
     public HealthCheckScheduler(
             NodeRuntime runtime,
@@ -132,7 +131,7 @@ public final class HealthCheckScheduler implements LastChecks {
             findings.withdraw(FindingKind.INSTANCES_NOT_CHECKED, ALLOWED_NETWORKS);
             return;
         }
-        // Findings need no login, so they name no instance.
+        // The finding names no instance, because anybody can read findings without a login.
         findings.report(FindingKind.INSTANCES_NOT_CHECKED.at(ALLOWED_NETWORKS, outside));
     }
 
@@ -175,7 +174,10 @@ public final class HealthCheckScheduler implements LastChecks {
                             runningChecks--;
                             progress.running = false;
                             if (failure != null) {
-                                LOG.warn("probe failed checked={}", checked, failure);
+                                LOG.warn(
+                                        "a health check could not be run checked={}",
+                                        checked,
+                                        failure);
                             }
                             Prober.Outcome outcome =
                                     failure == null
@@ -203,7 +205,9 @@ public final class HealthCheckScheduler implements LastChecks {
             InstanceCluster cluster) {
         if (result == Result.NOT_ALLOWED && !progress.notAllowed) {
             LOG.info(
-                    "not checked, outside the allowed networks: service={} instance={}",
+                    "the instance is not checked, because its address is outside the allowed"
+                            + " networks (pharos.registry.allowed-networks): service={}"
+                            + " instance={}",
                     checked.service(),
                     checked.address());
         }
@@ -223,7 +227,7 @@ public final class HealthCheckScheduler implements LastChecks {
                     checked.service(),
                     checked.address(),
                     lives);
-            // If the log refuses the command, the next result repeats it.
+            // If the log refuses the command, it is sent again after the next check.
             var _ = log.append(new MarkHealth(checked.service(), checked.address(), lives));
         }
     }

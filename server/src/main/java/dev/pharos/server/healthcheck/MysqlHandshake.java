@@ -12,15 +12,16 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Start of a MySQL connection, as a health check. A server that sends its greeting is alive. One
- * that has too many connections, or has blocked this host, sends an error instead, which may be
- * temporary.
+ * Checks the health of a MySQL server by starting a connection. A server that sends its greeting is
+ * alive. A server that has too many connections, or has blocked this host, sends an error instead,
+ * which may be temporary.
  *
  * <p>Nacos also runs a query with the operator's password, which needs a driver. This check only
- * logs in without a password after the greeting, because a server blocks hosts that often
- * disconnect between greeting and login; the result of the login does not matter.
+ * attempts a login without a password, and ignores the result. The attempt is needed because a
+ * server blocks hosts that often disconnect before the login.
  *
- * <p>Source: MySQL 8.4 reference, max_connect_errors; MySQL internals, connection phase.
+ * <p>See max_connect_errors in the MySQL 8.4 reference, and the connection phase in the MySQL
+ * protocol documentation.
  */
 final class MysqlHandshake {
     private static final int PROTOCOL = 10;
@@ -29,8 +30,8 @@ final class MysqlHandshake {
     private static final int HEAD_BYTES = 4;
 
     /**
-     * Capability flags of the login packet, which also has the maximum packet size, the character
-     * set and a filler of zeros.
+     * The capability flags of the login packet. The next three constants are the packet's maximum
+     * packet size, character set and zero padding.
      */
     private static final int FLAGS = 0x1 | 0x200 | 0x8000;
 
@@ -42,7 +43,10 @@ final class MysqlHandshake {
 
     private MysqlHandshake() {}
 
-    /** Fails: {@link IOException} if the server does not respond in time. */
+    /**
+     * Reads the server's greeting and attempts a login. Throws an {@link IOException} if no
+     * greeting arrives in time.
+     */
     static Result exchange(Socket socket, String user) throws IOException {
         InputStream in = socket.getInputStream();
         if (firstByte(in) != PROTOCOL) {
@@ -65,7 +69,10 @@ final class MysqlHandshake {
         byte[] head = exactly(in, HEAD_BYTES);
         int length = (head[0] & 0xff) | ((head[1] & 0xff) << 8) | ((head[2] & 0xff) << 16);
         if (length == 0 || length > PACKET_MAX) {
-            throw new IOException("packet length " + length + " (expected: a MySQL packet)");
+            throw new IOException(
+                    "the response is not a MySQL packet, because its length is "
+                            + length
+                            + " bytes");
         }
         return exactly(in, length)[0] & 0xff;
     }

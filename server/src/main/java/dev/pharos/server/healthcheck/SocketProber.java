@@ -18,8 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Health check by connecting to a port. HTTP checks also request a page and read the status, MySQL
- * checks read the greeting.
+ * Checks the health of an instance by connecting to its port. An HTTP check also requests a page
+ * and reads the status. A MySQL check also reads the server's greeting.
  */
 public record SocketProber(NodeRuntime runtime, AllowedNetworks allowed) implements Prober {
     private static final int FIRST_LINE_MAX = 32;
@@ -27,7 +27,9 @@ public record SocketProber(NodeRuntime runtime, AllowedNetworks allowed) impleme
     private static final int FOUND = 302;
     private static final int BUSY = 503;
 
-    /** Closes the socket at the deadline, whatever the check is waiting for. */
+    /**
+     * Runs one check. At the deadline the socket is closed, which aborts the check at any stage.
+     */
     @Override
     public CompletionStage<Outcome> probe(
             InstanceCluster.HealthChecker checker, String ip, int port, Duration deadline) {
@@ -51,7 +53,8 @@ public record SocketProber(NodeRuntime runtime, AllowedNetworks allowed) impleme
     private Outcome check(
             Socket socket, InstanceCluster.HealthChecker checker, String ip, int port) {
         try {
-            // Resolved once: a second lookup could return an address that is not allowed.
+            // Resolve the name only once. A second lookup could return an address that is not
+            // allowed.
             InetAddress address = InetAddress.getByName(ip);
             if (!allowed.contains(address)) {
                 return new Outcome(Result.NOT_ALLOWED);
@@ -79,11 +82,14 @@ public record SocketProber(NodeRuntime runtime, AllowedNetworks allowed) impleme
         try {
             socket.close();
         } catch (IOException _) {
-            // The result is known already.
+            // Ignore the error, because the result of the check is already known.
         }
     }
 
-    /** Source: Nacos 1.1–2.5: 503 and 302 may be temporary, any other code is a failure. */
+    /**
+     * Maps an HTTP status to a result, in the same way as Nacos 1.1 to 2.5. 200 means alive, 503
+     * and 302 may be temporary, and any other status is a failure.
+     */
     private static Result resultOf(int status) {
         return switch (status) {
             case OK -> Result.ALIVE;
@@ -115,7 +121,7 @@ public record SocketProber(NodeRuntime runtime, AllowedNetworks allowed) impleme
         return text.replaceAll("[\\x00-\\x1f\\x7f]", "");
     }
 
-    /** Returns the status code in the first line; 0 if there is none. */
+    /** Returns the status code from the first line of a response, or 0 if there is none. */
     private static int status(InputStream in) throws IOException {
         StringBuilder line = new StringBuilder();
         int next = in.read();

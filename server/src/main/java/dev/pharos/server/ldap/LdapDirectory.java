@@ -36,8 +36,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks a password as Nacos 2.5.1 does: searches the entry of the name, and binds as that entry.
- * Filters are built as values, never from text, so no character of a name has a meaning in them.
+ * Checks passwords against an LDAP directory. Like Nacos 2.5.1, it searches for the user's entry
+ * and then binds as that entry.
+ *
+ * <p>Search filters are built as objects and never parsed from text, so a user name cannot inject
+ * filter syntax.
  */
 public final class LdapDirectory implements Directory {
     private static final Logger LOG = LoggerFactory.getLogger(LdapDirectory.class);
@@ -46,10 +49,15 @@ public final class LdapDirectory implements Directory {
     private static final String SID = "objectSid";
     private static final String PRIMARY_GROUP = "primaryGroupID";
 
-    /** Servers close the connection at a huge one, which would look like an outage. */
+    /**
+     * The maximum length of a password. Servers close the connection if a password is huge, which
+     * would look like an outage.
+     */
     private static final int PASSWORD_MAX = 1024;
 
-    /** Results by which servers refuse a password, or an account that is locked or disabled. */
+    /**
+     * The result codes with which servers reject a wrong password, or a locked or disabled account.
+     */
     private static final Set<ResultCode> REFUSALS =
             Set.of(
                     ResultCode.INVALID_CREDENTIALS,
@@ -57,7 +65,10 @@ public final class LdapDirectory implements Directory {
                     ResultCode.CONSTRAINT_VIOLATION,
                     ResultCode.UNWILLING_TO_PERFORM);
 
-    /** Results of a search that finds several entries, or that a server refuses as too wide. */
+    /**
+     * The result codes for a search that finds too many entries, or that the server rejects as too
+     * broad.
+     */
     private static final Set<ResultCode> TOO_WIDE =
             Set.of(
                     ResultCode.SIZE_LIMIT_EXCEEDED,
@@ -83,8 +94,9 @@ public final class LdapDirectory implements Directory {
 
     @Override
     public Optional<Person> authenticate(String name, String password) {
-        // A bind without a password is anonymous, and may succeed for any name (RFC 4513, 5.1.2).
-        // Servers written in C may end a password at a NUL.
+        // Reject an empty password, because such a bind is anonymous and may succeed for any name
+        // (RFC 4513, 5.1.2). Reject NUL too, because servers written in C may cut the password at
+        // that character.
         return password.isEmpty() || password.contains("\0") || password.length() > PASSWORD_MAX
                 ? Optional.empty()
                 : servers.ask(connection -> authenticate(connection, name, password));
@@ -102,9 +114,11 @@ public final class LdapDirectory implements Directory {
         if (names.isEmpty()) {
             throw new LDAPException(
                     ResultCode.NO_SUCH_ATTRIBUTE,
-                    "the account that searches may not read " + settings.nameAttribute());
+                    "the account in nacos.core.auth.ldap.userDn may not read the attribute "
+                            + settings.nameAttribute());
         }
-        // Servers also ignore blanks and fold Unicode; each such spelling would get new guesses.
+        // Require the exact name, ignoring only case. Servers also ignore spaces and normalize
+        // Unicode, and each such spelling would bypass the limit on failed logins.
         if (names.stream().noneMatch(name::equalsIgnoreCase)
                 || !binds(connection, user, password)) {
             return Optional.empty();
@@ -153,11 +167,17 @@ public final class LdapDirectory implements Directory {
                 throw e;
             }
         }
-        LOG.warn("several LDAP entries have this name, so none can use it: {}={}", attribute, name);
+        LOG.warn(
+                "the login was refused, because several LDAP entries have the same name: {}={}",
+                attribute,
+                name);
         return Optional.empty();
     }
 
-    /** Tells wrong settings, with which nobody can log in, from an unknown name. */
+    /**
+     * Throws if no entry has the name attribute. This distinguishes a wrong setting from an unknown
+     * user.
+     */
     private void requireNameAttribute(LDAPConnection connection) throws LDAPException {
         String attribute = settings.nameAttribute();
         SearchRequest search =
@@ -179,9 +199,9 @@ public final class LdapDirectory implements Directory {
         }
         throw new LDAPException(
                 ResultCode.NO_SUCH_ATTRIBUTE,
-                "no entry below nacos.core.auth.ldap.basedc shows "
+                "no entry below nacos.core.auth.ldap.basedc has a readable attribute "
                         + attribute
-                        + ", which nacos.core.auth.ldap.filter.prefix names");
+                        + "; check nacos.core.auth.ldap.filter.prefix");
     }
 
     private static boolean binds(LDAPConnection connection, Entry user, String password)
@@ -205,7 +225,10 @@ public final class LdapDirectory implements Directory {
         }
     }
 
-    /** A bind with a reset password succeeds, but the server then allows only its change. */
+    /**
+     * Returns whether the user must change the password first. After a password reset, the bind
+     * succeeds, but the server allows only a password change.
+     */
     private static boolean mustChangePassword(BindResult result) throws LDAPException {
         var policy = DraftBeheraLDAPPasswordPolicy10ResponseControl.get(result);
         return (policy != null && policy.getErrorType() != null)
@@ -215,7 +238,7 @@ public final class LdapDirectory implements Directory {
     private Set<String> roles(LDAPConnection connection, Entry user) throws LDAPException {
         Set<String> roles = new TreeSet<>();
         if (!settings.groups().isEmpty()) {
-            servers.bindForSearch(connection); // users may not be allowed to read groups
+            servers.bindForSearch(connection); // the user may have no permission to read groups
         }
         for (Group group : settings.groups()) {
             if (namesGroup(user, group) || listsMember(connection, group, user)) {
@@ -225,7 +248,7 @@ public final class LdapDirectory implements Directory {
         return roles;
     }
 
-    /** Reads a membership as Active Directory has it. */
+    /** Returns whether the user's memberOf attribute lists the group, as in Active Directory. */
     private static boolean namesGroup(Entry user, Group group) throws LDAPException {
         for (String dn : values(user, MEMBER_OF)) {
             if (DN.equals(dn, group.dn())) {
@@ -236,7 +259,8 @@ public final class LdapDirectory implements Directory {
     }
 
     /**
-     * Reads a membership of a groupOfNames, a groupOfUniqueNames, a posixGroup or a primary group.
+     * Returns whether the group's entry lists the user, or is the user's primary group. It supports
+     * groupOfNames, groupOfUniqueNames and posixGroup.
      */
     private boolean listsMember(LDAPConnection connection, Group group, Entry user)
             throws LDAPException {
@@ -266,8 +290,9 @@ public final class LdapDirectory implements Directory {
     }
 
     /**
-     * Returns the SID of the user's primary group, which Active Directory lists neither in memberOf
-     * nor in member. It is the SID of the user, with the id of the group as its last four bytes.
+     * Returns the SID of the user's primary group. Active Directory lists that membership neither
+     * in memberOf nor in member. The group's SID is the user's SID with the last four bytes
+     * replaced by the group id.
      */
     private static Optional<byte[]> primaryGroupSid(Entry user) {
         byte[] own = user.getAttributeValueBytes(SID);

@@ -32,10 +32,10 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Connections to the servers of a directory. Each serves one login, so none can go stale, or keep
- * the identity of an earlier user.
+ * Opens connections to the servers of a directory. Each connection serves only one login, so it
+ * cannot become stale or keep the identity of an earlier user.
  *
- * <p>Thread: any; blocks.
+ * <p>The class is thread-safe, and its methods block.
  */
 final class LdapServers {
     private static final String LOOPBACK = "(?i)localhost|127(\\.\\d+){3}|::1";
@@ -47,7 +47,7 @@ final class LdapServers {
     private final List<LDAPURL> urls = new ArrayList<>();
     private final SSLSocketFactory tls;
 
-    /** Requests on a connection that is bound as the account that searches. */
+    /** Sends requests on a connection that is bound as the search account. */
     interface Requests<T> {
         T send(LDAPConnection connection) throws LDAPException;
     }
@@ -64,7 +64,7 @@ final class LdapServers {
                 urls.add(new LDAPURL(url));
             }
         } catch (GeneralSecurityException | LDAPException e) {
-            throw new IOException("the settings of LDAP cannot be used: " + e.getMessage(), e);
+            throw new IOException("the LDAP settings cannot be used: " + e.getMessage(), e);
         }
         for (LDAPURL url : urls) {
             if (!isLdaps(url) && !settings.usesStartTls() && !host(url).matches(LOOPBACK)) {
@@ -91,7 +91,10 @@ final class LdapServers {
         return context.getSocketFactory();
     }
 
-    /** Returns the result of the first server that answers. Fails: {@code Unavailable}, thrown. */
+    /**
+     * Sends requests to the first server that answers, and returns the result. Throws an {@code
+     * Unavailable} fault if all servers fail.
+     */
     <T> T ask(Requests<T> requests) {
         Set<String> causes = new ConcurrentSkipListSet<>();
         List<Server> left = new CopyOnWriteArrayList<>(order.sorted(resolve(causes)));
@@ -104,7 +107,8 @@ final class LdapServers {
         while (!left.isEmpty()) {
             var winner = StaggeredAttempts.connect(List.copyOf(left), one -> open(one, failed));
             if (winner.isPresent()) {
-                // The user's password goes to one server at a time, so a typo is counted once.
+                // Send the user's password to only one server at a time, so that a typo counts only
+                // once towards an account lockout.
                 try (LDAPConnection connection = winner.get().connection()) {
                     T result = requests.send(connection);
                     order.succeeded(winner.get().server());
@@ -119,7 +123,10 @@ final class LdapServers {
                 "try again later, or use a local account");
     }
 
-    /** Returns a server for each address of each URL, and adds a cause for each unknown name. */
+    /**
+     * Returns a server for each address of each URL. For each host name that cannot be resolved, it
+     * adds an error to {@code causes}.
+     */
     private List<Server> resolve(Set<String> causes) {
         List<Server> servers = new ArrayList<>();
         for (LDAPURL url : urls) {
@@ -136,8 +143,8 @@ final class LdapServers {
     }
 
     /**
-     * Connects to a server, and logs in with the account that searches for users. If that fails, it
-     * passes the cause to {@code failed}, and returns empty.
+     * Connects to a server, and binds as the search account. If that fails, it passes the cause to
+     * {@code failed} and returns empty.
      */
     private Optional<LDAPConnection> open(Server server, BiConsumer<Server, String> failed) {
         LDAPURL url = server.url();
@@ -163,7 +170,7 @@ final class LdapServers {
         }
     }
 
-    /** Gives a connection the rights of the account that searches. */
+    /** Binds a connection as the account that searches for users. */
     void bindForSearch(LDAPConnection connection) throws LDAPException {
         String dn = settings.bindDn();
         connection.bind(dn, dn.isEmpty() ? "" : settings.bindPassword());
@@ -180,8 +187,9 @@ final class LdapServers {
         LDAPConnectionOptions options = new LDAPConnectionOptions();
         options.setConnectTimeoutMillis(timeoutMillis());
         options.setResponseTimeoutMillis(timeoutMillis());
-        options.setUseSynchronousMode(true); // no thread that reads
-        options.setFollowReferrals(false); // a referral would take passwords to any server
+        options.setUseSynchronousMode(true); // avoids a reader thread for each connection
+        // a referral could send passwords to an arbitrary server
+        options.setFollowReferrals(false);
         options.setSSLSocketVerifier(new HostNameSSLSocketVerifier(true));
         return options;
     }
@@ -194,7 +202,10 @@ final class LdapServers {
         return url.getScheme().equals("ldaps");
     }
 
-    /** Takes the innermost message, since the SDK wraps it in several that repeat it. */
+    /**
+     * Describes a failure by its result code and its innermost message. The LDAP SDK's outer
+     * exceptions only repeat that message.
+     */
     private static String describe(LDAPException failure) {
         Throwable cause = failure;
         while (cause.getCause() != null) {
@@ -205,7 +216,10 @@ final class LdapServers {
         return message.equals(code) ? code : code + ": " + message.replaceAll("\\p{Cntrl}", "");
     }
 
-    /** The setting accepts no URL without a host. */
+    /**
+     * Returns the host of a URL. It is never null, because URLs without a host are rejected when
+     * the settings are read.
+     */
     private static String host(LDAPURL url) {
         return Objects.requireNonNull(url.getHost());
     }

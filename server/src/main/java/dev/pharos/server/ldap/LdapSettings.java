@@ -9,19 +9,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Settings of an LDAP directory.
+ * The settings of an LDAP directory.
  *
- * @param base entry below which users are searched
- * @param nameAttribute attribute with the name that a user types
+ * @param base the entry under which users are searched
+ * @param nameAttribute the attribute that holds the login name
  */
 public record LdapSettings(Servers servers, String base, String nameAttribute, List<Group> groups) {
     /**
-     * How to connect.
+     * The settings for connecting to the directory.
      *
-     * @param urls of servers with the same entries, in the order in which they are tried
-     * @param trusted absent: the certificates that Java trusts
-     * @param bindDn the account that searches; empty for an anonymous search
-     * @param timeout of connecting, and of each request
+     * @param urls the URLs of servers with the same entries, in the order in which they are tried
+     * @param trusted the trusted certificates, or empty to use the JDK's certificate authorities
+     * @param bindDn the account that searches for users, or an empty string for an anonymous search
+     * @param timeout the timeout for connecting and for each request
      */
     public record Servers(
             List<String> urls,
@@ -30,14 +30,14 @@ public record LdapSettings(Servers servers, String base, String nameAttribute, L
             String bindDn,
             String bindPassword,
             Duration timeout) {
-        /** Does not show the password, because values end up in log lines. */
+        /** Returns only the URLs, so that the password never appears in logs. */
         @Override
         public String toString() {
             return urls.toString();
         }
     }
 
-    /** Group whose members get a role. */
+    /** A directory group whose members get a role. */
     public record Group(String role, String dn) {}
 
     /** Returns whether a text is a distinguished name (RFC 4514), with valid attribute names. */
@@ -45,7 +45,7 @@ public record LdapSettings(Servers servers, String base, String nameAttribute, L
         return DN.isValidDN(text, true);
     }
 
-    /** Returns whether a text is the URL of a server, without a base or anything after it. */
+    /** Returns whether a text is an LDAP URL that has only a host and an optional port. */
     public static boolean isUrl(String text) {
         try {
             return text.matches("(?i)ldaps?://[^/?@]+/?") && new LDAPURL(text).hostProvided();

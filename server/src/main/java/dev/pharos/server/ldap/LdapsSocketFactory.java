@@ -10,8 +10,8 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * Opens TLS connections whose handshake has a time-out. With an ordinary factory, the SDK waits for
- * ever for a server that accepts connections but hangs.
+ * Opens TLS connections with a timeout for the handshake. With an ordinary factory, the LDAP SDK
+ * would wait forever for a server that accepts connections but hangs.
  */
 final class LdapsSocketFactory extends SocketFactory {
     private final SSLSocketFactory tls;
@@ -44,12 +44,12 @@ final class LdapsSocketFactory extends SocketFactory {
     @Override
     public Socket createSocket(String host, int port, InetAddress local, int localPort)
             throws IOException {
-        throw new SocketException("the local address cannot be chosen");
+        throw new SocketException("binding to a local address is not supported");
     }
 
     @Override
     public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort)
             throws IOException {
-        throw new SocketException("the local address cannot be chosen");
+        throw new SocketException("binding to a local address is not supported");
     }
 }

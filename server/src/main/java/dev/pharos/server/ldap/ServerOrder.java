@@ -13,15 +13,15 @@ import java.util.Map;
 
 /**
  * Remembers which servers of a directory have failed, so that logins try the other servers first.
- * Reports a URL as a finding when all its addresses have failed. Thread: any.
+ * It reports a finding for a URL when all its addresses have failed. The class is thread-safe.
  */
 final class ServerOrder {
-    /** After this time, a server that has failed gets its place in the order back. */
+    /** How long a failed server stays at the end of the order. */
     private static final Duration PENALTY = Duration.ofSeconds(30);
 
     /**
-     * One address of a URL. The name of an Active Directory domain has an address for each of its
-     * controllers.
+     * One address of an LDAP URL. A URL can have several addresses, such as one for each controller
+     * of an Active Directory domain.
      *
      * @param addresses all addresses of the URL
      */
@@ -40,7 +40,9 @@ final class ServerOrder {
         this.findings = findings;
     }
 
-    /** Returns the servers in their order, but with those that have failed recently at the end. */
+    /**
+     * Returns the servers in their configured order, except that recently failed servers come last.
+     */
     synchronized List<Server> sorted(List<Server> servers) {
         failedNanos.keySet().retainAll(servers.stream().map(Server::key).toList());
         long now = System.nanoTime();

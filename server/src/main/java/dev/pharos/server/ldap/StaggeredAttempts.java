@@ -10,12 +10,16 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Connects to the first of several servers that answers. The next attempt starts when the previous
- * one has failed or is slow, and slow attempts go on. So a server that hangs delays a login by a
- * moment instead of a whole timeout. Source of the method: RFC 8305.
+ * Connects to the first of several servers that answers, using the method of RFC 8305.
+ *
+ * <p>The next attempt starts when the previous attempt has failed or is slow. Slow attempts keep
+ * running. So a server that hangs delays a login only briefly, and not for a whole timeout.
  */
 final class StaggeredAttempts {
-    /** Short, because Java clients give a login three seconds in all. */
+    /**
+     * The delay before the next attempt starts. It is short, because Java clients wait only three
+     * seconds for a login.
+     */
     private static final Duration HEAD_START = Duration.ofMillis(300);
 
     /** An open connection, and the server that has answered. */
@@ -24,10 +28,10 @@ final class StaggeredAttempts {
     private StaggeredAttempts() {}
 
     /**
-     * Returns the first connection that opens, and closes later ones; empty if all attempts fail.
-     * Blocks.
+     * Returns the first connection that opens, or empty if all attempts fail. Connections that open
+     * later are closed. Blocks the caller.
      *
-     * @param attempt blocks for a limited time, and returns empty if it fails
+     * @param attempt connects to one server within a limited time, and returns empty if it fails
      */
     static <S> Optional<Winner<S>> connect(
             List<S> servers, Function<S, Optional<LDAPConnection>> attempt) {

@@ -1,5 +1,6 @@
 /**
- * Passwords and groups in an LDAP directory. Nothing here is loaded unless logins by LDAP are on.
+ * Checks passwords and group memberships in an LDAP directory. This package is loaded only if LDAP
+ * login is enabled.
  */
 @NullMarked
 package dev.pharos.server.ldap;

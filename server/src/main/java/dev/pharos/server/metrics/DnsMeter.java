@@ -5,11 +5,11 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Number of DNS queries by result. */
+/** Counts DNS queries by result. */
 public final class DnsMeter {
     private final Map<String, LongAdder> counts = new ConcurrentHashMap<>();
 
-    /** Counts a query. {@code result}: one of a few fixed words. */
+    /** Counts a query. {@code result} becomes a label, so it must be one of a few fixed words. */
     public void record(String result) {
         counts.computeIfAbsent(result, _ -> new LongAdder()).increment();
     }

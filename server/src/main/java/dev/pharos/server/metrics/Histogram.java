@@ -7,9 +7,10 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.DoubleStream;
 
 /**
- * Histogram of durations or sizes. Without bounds it is a timer with count, sum and maximum.
+ * A histogram of durations or sizes. Without bucket bounds, it is a timer that records only the
+ * count, the sum and the maximum.
  *
- * <p>Thread: any; recording takes a few additions and never blocks.
+ * <p>The class is thread-safe. Recording a value is cheap and never blocks.
  */
 public final class Histogram {
     private static final long[] NANOS = {
@@ -50,22 +51,24 @@ public final class Histogram {
         this.turnedAtNanos = System.nanoTime();
     }
 
-    /** Histogram of durations from 0.1 ms to 10 s. Unit of recorded values: nanoseconds. */
+    /**
+     * Creates a histogram for durations from 0.1 ms to 10 s. Values are recorded in nanoseconds.
+     */
     public static Histogram ofTimes() {
         return new Histogram(NANOS, 1e-9);
     }
 
-    /** Histogram of counts from 1 to 1,024. */
+    /** Creates a histogram for counts from 1 to 1,024. */
     public static Histogram ofCounts() {
         return new Histogram(POWERS, 1);
     }
 
-    /** Timer: durations without buckets. */
+    /** Creates a timer, which records durations without buckets. */
     static Histogram timer() {
         return new Histogram(NONE, 1e-9);
     }
 
-    /** Records a value. Unit: nanoseconds, or a count. */
+    /** Records a duration in nanoseconds, or a count. */
     public void record(long value) {
         int bucket = 0;
         while (bucket < bounds.length && value > bounds[bucket]) {
@@ -78,7 +81,7 @@ public final class Histogram {
         }
     }
 
-    /** Returns all values so far; the maximum covers the last one to two minutes. */
+    /** Returns the totals since the start. The maximum covers only the last one to two minutes. */
     HistogramValues snapshot() {
         List<Long> counts = Arrays.stream(buckets).map(LongAdder::sum).toList();
         return new HistogramValues(upper(), counts, sum.sum() * unit, recentLargest() * unit);

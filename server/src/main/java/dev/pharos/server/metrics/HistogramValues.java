@@ -3,10 +3,10 @@ package dev.pharos.server.metrics;
 import java.util.List;
 
 /**
- * Values of a histogram at one moment. Unit: seconds, or counts.
+ * A snapshot of a histogram. Durations are in seconds.
  *
- * @param upper upper bounds of the buckets, the last one infinite
- * @param counts number of values in each bucket, not cumulative
+ * @param upper the upper bounds of the buckets, of which the last is infinite
+ * @param counts the number of values in each bucket, not cumulative
  */
 record HistogramValues(List<Double> upper, List<Long> counts, double sum, double largest) {
     static final HistogramValues NONE =
@@ -16,7 +16,7 @@ record HistogramValues(List<Double> upper, List<Long> counts, double sum, double
         return counts.stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Returns the sum of both without buckets. */
+    /** Combines this snapshot with another. The result has only a count, a sum and a maximum. */
     HistogramValues plus(HistogramValues other) {
         return new HistogramValues(
                 NONE.upper,

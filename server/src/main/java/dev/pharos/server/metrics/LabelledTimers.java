@@ -5,8 +5,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Timers by label. Limit: the number of labels is not limited here, so callers must not pass labels
- * that clients can choose.
+ * Holds one timer for each label. The number of labels is not limited, so callers must not pass
+ * labels that clients can choose.
  */
 final class LabelledTimers<K> {
     private final Map<K, Histogram> members = new ConcurrentHashMap<>();

@@ -3,12 +3,12 @@ package dev.pharos.server.metrics;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Metrics of the log of durable changes.
+ * The metrics of the log of durable changes.
  *
- * @param syncs duration of writing a batch durably to disk
- * @param batches number of commands in an entry
- * @param stops number of times that a full disk stopped durable writes
- * @param writes shows a disk that is slow or hangs
+ * @param syncs the time to write a batch durably to disk
+ * @param batches the number of commands in an entry
+ * @param stops the number of times that a full disk stopped durable writes
+ * @param writes times the current write, to detect a slow or hanging disk
  */
 public record LogMeter(Histogram syncs, Histogram batches, LongAdder stops, WriteTimer writes) {
     public static LogMeter fresh() {

@@ -9,13 +9,15 @@ public record Meters(
         DnsMeter dns,
         PeerMeter peers) {
     /**
-     * Metrics of a standalone node. {@code context}: prefix of HTTP paths, which labels leave out.
+     * Creates the metrics for a standalone node.
+     *
+     * @param context the context path, which is removed from HTTP paths in labels
      */
     public static Meters of(String context) {
         return of(context, new PeerMeter());
     }
 
-    /** Metrics of a node with peers. */
+    /** Creates the metrics for a node in a cluster. */
     public static Meters of(String context, PeerMeter peers) {
         return new Meters(
                 LogMeter.fresh(),

@@ -19,11 +19,12 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * Collects all metrics under their names: those that Nacos has under Nacos' names, others with the
- * prefix {@code pharos_}. Metrics of Nacos features that Pharos lacks (queues between nodes, dumps
- * to disk) are omitted instead of reported as zero.
+ * Collects all metrics for Prometheus. Metrics that Nacos 2.x also has keep their Nacos names, and
+ * all other metrics have the prefix {@code pharos_}.
  *
- * <p>Source: Nacos 2.x, which resets some of these gauges at midnight; Pharos does not.
+ * <p>Metrics for Nacos features that Pharos does not have, such as queues between nodes and dumps
+ * to disk, are omitted instead of reported as zero. Unlike Nacos, Pharos does not reset any gauges
+ * at midnight.
  */
 record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements MultiCollector {
     private static final String MONITOR = "nacos_monitor";
@@ -31,7 +32,7 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
     private static final double MILLIS = 1000;
     private static final String LEADER = "LEADER";
 
-    /** Cost of pushes before the first push. */
+    /** The value that is reported as the push duration before the first push. */
     private static final double NEVER = -1;
 
     @Override
@@ -42,13 +43,13 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         all.metricSnapshot(
                 byVersion(
                         "nacos_naming_subscriber",
-                        "Subscriptions of services by client generation",
+                        "Service subscriptions by client protocol version",
                         now.naming().subscriptions().udp(),
                         now.naming().subscriptions().all() - now.naming().subscriptions().udp()));
         all.metricSnapshot(
                 byVersion(
                         "nacos_naming_publisher",
-                        "Clients that can register instances by client generation",
+                        "Clients that can register instances, by client protocol version",
                         now.naming().addresses(),
                         now.naming().publishers()));
         all.metricSnapshot(exceptions());
@@ -87,7 +88,8 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         monitor(gauges, "naming", "httpHealthCheck", probes.count("http"));
         monitor(gauges, "naming", "tcpHealthCheck", probes.count("tcp"));
         monitor(gauges, "naming", "serviceCount", now.services());
-        monitor(gauges, "naming", "domCount", now.services()); // the older board of Nacos asks so
+        // Older Nacos dashboards use this name.
+        monitor(gauges, "naming", "domCount", now.services());
         monitor(gauges, "naming", "ipCount", now.instances());
         monitor(gauges, "naming", "subscriberCount", now.subscriptions().all());
         HistogramValues pushes = meters.push().services().snapshot();
@@ -168,7 +170,7 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         return Labels.of("module", "config", "name", name);
     }
 
-    /** Source: the labels of Spring Boot 2, which Nacos 2.x uses. */
+    /** Returns the HTTP timers, with the same labels as Spring Boot 2, which Nacos 2.x uses. */
     private Map<Labels, HistogramValues> http() {
         RequestMeter requests = meters.requests();
         Map<Labels, HistogramValues> timers = new LinkedHashMap<>();
@@ -241,7 +243,7 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         all.metricSnapshot(
                 GaugeSnapshot.builder()
                         .name("pharos_revision")
-                        .help("Revision of the newest change of configurations")
+                        .help("Revision of the latest configuration change")
                         .dataPoint(point(Labels.EMPTY, (double) now.config().revision()))
                         .build());
         memory(
@@ -279,7 +281,7 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         GaugeSnapshot.Builder findings =
                 GaugeSnapshot.builder()
                         .name("pharos_findings")
-                        .help("Number of present findings with this code");
+                        .help("Number of current findings with this code");
         now.findings().stream()
                 .collect(Collectors.groupingBy(code -> code, Collectors.counting()))
                 .forEach(

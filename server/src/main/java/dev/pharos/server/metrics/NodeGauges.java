@@ -3,12 +3,12 @@ package dev.pharos.server.metrics;
 import java.util.List;
 
 /**
- * Gauges of a node, computed only when metrics are requested. Unavailable numbers are {@link
- * Double#NaN}.
+ * The gauges of a node, which are computed only when metrics are requested. An unavailable number
+ * is {@link Double#NaN}.
  *
- * @param connections number of gRPC connections
- * @param nodes all nodes of the cluster, including this one
- * @param memory usage of each kind of state that has a limit
+ * @param connections the number of gRPC connections
+ * @param nodes all nodes of the cluster, including this node
+ * @param memory the memory usage of each kind of state that has a limit
  */
 public record NodeGauges(
         Naming naming,
@@ -23,10 +23,10 @@ public record NodeGauges(
     }
 
     /**
-     * Gauges of services.
+     * The gauges for services.
      *
-     * @param addresses number of addresses that send heartbeats over HTTP
-     * @param publishers number of gRPC connections that can register instances
+     * @param addresses the number of addresses that send heartbeats over HTTP
+     * @param publishers the number of gRPC connections that can register instances
      */
     public record Naming(
             int services,
@@ -35,21 +35,25 @@ public record NodeGauges(
             double addresses,
             int publishers) {}
 
-    /** Number of service subscriptions; {@code udp} counts those that are pushed over UDP. */
+    /**
+     * The number of service subscriptions. {@code udp} counts the subscriptions that get their
+     * pushes over UDP.
+     */
     public record Subscriptions(double all, int udp) {}
 
     /**
-     * Gauges of configurations.
+     * The gauges for configurations.
      *
-     * @param revision revision of the newest change
+     * @param revision the revision of the latest change
      */
     public record Config(int configs, int longPolls, long revision) {}
 
     /**
-     * Health of this node.
+     * The health of this node.
      *
-     * @param isWritable whether it accepts all durable writes
-     * @param findings the code of each finding; a code occurs once for each place
+     * @param isWritable whether the node accepts all durable writes
+     * @param findings the code of each current finding. A code is repeated if it is reported for
+     *     several places.
      */
     public record Health(boolean isWritable, List<String> findings) {
         public Health {
@@ -58,18 +62,18 @@ public record NodeGauges(
     }
 
     /**
-     * Memory usage of one kind of state. Unit: bytes.
+     * The memory usage of one kind of state, in bytes.
      *
-     * @param state name of the kind, used as label
+     * @param state the name of the kind, which is used as a label
      */
     public record Memory(String state, long used, long limit) {}
 
     /**
-     * Status of a node as this node sees it.
+     * The status of a node, as this node sees it.
      *
-     * @param role role in the Raft group
-     * @param term last known Raft term
-     * @param applied index of the last log entry that it is known to have applied
+     * @param role the node's role in the Raft group
+     * @param term the node's last known Raft term
+     * @param applied the index of the last log entry that the node is known to have applied
      */
     public record Node(
             String address,

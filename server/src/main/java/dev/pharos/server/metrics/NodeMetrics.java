@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
-/** Metrics of each node of the cluster, with the prefix {@code pharos_node_}. */
+/**
+ * Builds the metrics for each node of the cluster. Their names have the prefix {@code
+ * pharos_node_}.
+ */
 final class NodeMetrics {
     private NodeMetrics() {}
 
@@ -28,7 +31,7 @@ final class NodeMetrics {
         all.metricSnapshot(
                 gauge(
                         "pharos_node_role",
-                        "1 for the current Raft role of the node, or UNKNOWN",
+                        "Always 1; the label role is the current Raft role of the node, or UNKNOWN",
                         nodes,
                         node -> labels(node).merge(Labels.of("role", node.role())),
                         _ -> 1));
@@ -42,7 +45,7 @@ final class NodeMetrics {
         all.metricSnapshot(
                 gauge(
                         "pharos_node_lag_entries",
-                        "Number of log entries that the node has not applied yet, as far as known",
+                        "Last known number of log entries that the node has not applied yet",
                         nodes,
                         NodeMetrics::labels,
                         node -> newest - node.applied()));

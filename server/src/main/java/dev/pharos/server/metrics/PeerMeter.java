@@ -5,7 +5,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Metrics of the connections to other nodes. Limit: {@value #PEERS_MAX} peers, by their addresses.
+ * The metrics of the connections to other nodes. At most {@value #PEERS_MAX} addresses are tracked.
  */
 public final class PeerMeter {
     private static final int PEERS_MAX = 1_000;
@@ -19,7 +19,7 @@ public final class PeerMeter {
         }
     }
 
-    /** Returns the histograms in the order of addresses. */
+    /** Returns the round-trip histograms, sorted by address. */
     public Map<String, Histogram> roundTrips() {
         return new TreeMap<>(roundTrips);
     }

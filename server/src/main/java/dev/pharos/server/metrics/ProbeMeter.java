@@ -5,11 +5,15 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Number of health checks of persistent instances by type. */
+/** Counts the health checks of persistent instances by type. */
 public final class ProbeMeter {
     private final Map<String, LongAdder> counts = new ConcurrentHashMap<>();
 
-    /** Counts a check. {@code type}: type of the health checker, of which there are only a few. */
+    /**
+     * Counts a check.
+     *
+     * @param type the type of the health checker, such as TCP or HTTP
+     */
     public void record(String type) {
         counts.computeIfAbsent(type.toLowerCase(Locale.ROOT), _ -> new LongAdder()).increment();
     }

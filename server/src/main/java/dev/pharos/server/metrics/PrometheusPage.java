@@ -16,12 +16,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Page with the metrics of a node in the text format of Prometheus. The metrics libraries are
- * loaded with the first request, so that they slow down no start and take no memory on nodes that
- * are not monitored. Pauses of the garbage collector therefore count from the first request on.
+ * Renders the metrics of a node in the Prometheus text format.
+ *
+ * <p>The metrics libraries are loaded on the first request, so they do not slow down the start, and
+ * use no memory on nodes that are not monitored. As a result, garbage collection pauses are counted
+ * only from the first request.
  */
 public final class PrometheusPage implements AutoCloseable {
-    /** Content type of the page. */
+    /** The content type of the page. */
     public static final String TYPE = "text/plain;version=0.0.4;charset=utf-8";
 
     private final Meters meters;
@@ -29,7 +31,7 @@ public final class PrometheusPage implements AutoCloseable {
     private @Nullable Libraries libraries;
     private boolean closed;
 
-    /** Objects of the metrics libraries, created for the first request. */
+    /** The objects from the metrics libraries, which are created on the first request. */
     private record Libraries(PrometheusMeterRegistry registry, JvmGcMetrics pauses) {
         static Libraries of(NacosMetrics names) {
             PrometheusMeterRegistry registry =
@@ -55,13 +57,17 @@ public final class PrometheusPage implements AutoCloseable {
         }
     }
 
-    /** {@code gauges}: called once for each page; may block for a moment. */
+    /**
+     * Creates the page.
+     *
+     * @param gauges is called once for each request, and may block briefly
+     */
     public PrometheusPage(Meters meters, Supplier<NodeGauges> gauges) {
         this.meters = meters;
         this.gauges = gauges;
     }
 
-    /** Returns the page. Blocks for a moment, and longer the first time. */
+    /** Renders the page. Blocks briefly, and longer on the first call. */
     public synchronized byte[] text() {
         Libraries ready = libraries;
         if (ready == null) {

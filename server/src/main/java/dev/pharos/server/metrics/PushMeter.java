@@ -3,12 +3,12 @@ package dev.pharos.server.metrics;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Metrics of pushes.
+ * The metrics of pushes.
  *
- * @param services time from the change of a service to the subscriber's acknowledgement
- * @param configs time from the change of a configuration to the listener's acknowledgement, or to
- *     the response of its long poll
- * @param missing number of acknowledgements that did not arrive
+ * @param services the time from the change of a service to the subscriber's acknowledgement
+ * @param configs the time from the change of a configuration to the listener's acknowledgement, or
+ *     to the response to its long poll
+ * @param missing the number of acknowledgements that did not arrive
  */
 public record PushMeter(Histogram services, Histogram configs, LongAdder missing) {
     public static PushMeter fresh() {

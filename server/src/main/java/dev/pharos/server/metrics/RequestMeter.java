@@ -2,22 +2,22 @@ package dev.pharos.server.metrics;
 
 import java.util.Set;
 
-/** Durations of HTTP and gRPC requests. Thread: any; never blocks. */
+/** Records the durations of HTTP and gRPC requests. The class is thread-safe and never blocks. */
 public final class RequestMeter {
     private static final Set<String> METHODS =
             Set.of("GET", "HEAD", "POST", "PUT", "DELETE", "PATCH", "OPTIONS");
 
-    /** Path of configurations below the context path. */
+    /** The path of the configuration API, without the context path. */
     private static final String CONFIGS = "/v1/cs/configs";
 
     private final String context;
     private final LabelledTimers<Http> http = new LabelledTimers<>();
     private final LabelledTimers<Rpc> rpc = new LabelledTimers<>();
 
-    /** Labels of an HTTP request. {@code route} is empty when no route matched. */
+    /** The labels of an HTTP request. {@code route} is empty if no route matched. */
     record Http(String method, String route, int status) {}
 
-    /** Labels of a gRPC request. {@code errorCode} is 0 for success. */
+    /** The labels of a gRPC request. {@code errorCode} is 0 for success. */
     record Rpc(String type, int errorCode) {}
 
     RequestMeter(String context) {
@@ -25,8 +25,10 @@ public final class RequestMeter {
     }
 
     /**
-     * Records an HTTP request. {@code route}: path of the matching route, or empty; never the
-     * requested path, which would allow any number of labels.
+     * Records an HTTP request.
+     *
+     * @param route the path of the matching route, or an empty string. Never pass the requested
+     *     path, because clients could then create unlimited labels.
      */
     public void http(String method, String route, int status, long nanos) {
         String known = !route.isEmpty() || METHODS.contains(method) ? method : "UNKNOWN";
@@ -34,8 +36,10 @@ public final class RequestMeter {
     }
 
     /**
-     * Records a gRPC request. {@code type}: a payload type that the node knows; others would allow
-     * any number of labels.
+     * Records a gRPC request.
+     *
+     * @param type a payload type that the node knows. Never pass an unknown type, because clients
+     *     could then create unlimited labels.
      */
     public void rpc(String type, int errorCode, long nanos) {
         rpc.record(new Rpc(type, errorCode), nanos);
@@ -49,7 +53,10 @@ public final class RequestMeter {
         return rpc;
     }
 
-    /** Returns the label as Spring names it: the route without the context path. */
+    /**
+     * Returns the {@code uri} label in the same form as Spring, which is the route without the
+     * context path.
+     */
     String uri(Http call) {
         if (call.route.isEmpty()) {
             return call.status == 404 ? "NOT_FOUND" : "UNKNOWN";
@@ -57,13 +64,13 @@ public final class RequestMeter {
         return call.route.startsWith(context) ? call.route.substring(context.length()) : call.route;
     }
 
-    /** Returns the requests that read one configuration, over all APIs. */
+    /** Returns the combined timers of HTTP and gRPC requests that read one configuration. */
     HistogramValues configReads() {
         return http.sum(call -> call.method.equals("GET") && uri(call).equals(CONFIGS))
                 .plus(rpc.sum(request -> request.type.equals("ConfigQueryRequest")));
     }
 
-    /** Returns the requests that publish or remove one configuration. */
+    /** Returns the combined timers of requests that publish or remove one configuration. */
     HistogramValues configWrites() {
         return http.sum(call -> !call.method.equals("GET") && uri(call).equals(CONFIGS))
                 .plus(
@@ -73,7 +80,7 @@ public final class RequestMeter {
                                                 || request.type.equals("ConfigRemoveRequest")));
     }
 
-    /** Returns the requests for configurations that were refused as invalid. */
+    /** Returns the combined timers of configuration requests that were refused as invalid. */
     HistogramValues configMistakes() {
         return http.sum(call -> call.status == 400 && uri(call).startsWith("/v1/cs/"))
                 .plus(
@@ -83,7 +90,7 @@ public final class RequestMeter {
                                                 && module(request).equals("config")));
     }
 
-    /** Returns the valid requests for configurations that this node could not serve. */
+    /** Returns the combined timers of configuration requests that failed with a server error. */
     HistogramValues configFailures() {
         return http.sum(call -> call.status >= 500 && uri(call).startsWith("/v1/cs/"))
                 .plus(
@@ -93,7 +100,7 @@ public final class RequestMeter {
                                                 && module(request).equals("config")));
     }
 
-    /** Returns the module of Nacos that a type of request belongs to. */
+    /** Returns the Nacos module that a request type belongs to. */
     static String module(Rpc request) {
         if (request.type.startsWith("Config")) {
             return "config";

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Duration of the current or latest write of the log or of a vote. Writes that overlap count as
- * one. Thread: any.
+ * Measures the current or latest disk write of a log entry or a vote. Overlapping writes count as
+ * one write. The class is thread-safe.
  */
 public final class WriteTimer {
     private long count;
@@ -17,8 +17,8 @@ public final class WriteTimer {
     /**
      * The latest write.
      *
-     * @param number changes with each write
-     * @param duration so far, if it has not ended
+     * @param number a counter that increases with each write
+     * @param duration the duration of the write, or its duration so far if it has not ended
      */
     public record Write(long number, Duration duration, boolean hasEnded) {}
 
@@ -43,12 +43,12 @@ public final class WriteTimer {
                 : new Write(count, Duration.ofNanos(tookNanos), true);
     }
 
-    /** Records that the log takes no more writes, because its disk has failed. Thread: any. */
+    /** Records that the log accepts no more writes, because its disk has failed. */
     public void fail(String cause) {
         failure = Optional.of(cause);
     }
 
-    /** Returns why the log has failed; empty if it has not. */
+    /** Returns the reason why the log has failed, or empty if it has not failed. */
     public Optional<String> failure() {
         return failure;
     }

@@ -1,4 +1,4 @@
-/** Meters that components update, and their Prometheus text under Nacos' names. */
+/** The meters that components update, and their export to Prometheus under Nacos' metric names. */
 @NullMarked
 package dev.pharos.server.metrics;
 

@@ -17,22 +17,24 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Decides what callers may do. A caller without a user came through an API that needs no login, and
- * may do everything there.
+ * Checks the permissions of callers. A caller without a user name came through an API that needs no
+ * login, and passes every check.
  *
- * <p>Fails: {@code Denied}, thrown. Thread: any; never blocks.
+ * <p>A failed check throws a {@code Denied} fault. The class is thread-safe and never blocks.
  */
 public final class AccessControl {
     private final Supplier<AccessView> accounts;
     private final AuditTrail audit;
     private final UserPermissions permissions = new UserPermissions();
 
-    /** Creates rights without an audit trail. */
+    /** Creates an access control that records no audit trail. */
     public AccessControl(Supplier<AccessView> accounts) {
         this(accounts, AuditTrail.NONE);
     }
 
-    /** {@code accounts} returns the current users and permissions. */
+    /**
+     * Creates an access control that reads the current users and permissions from {@code accounts}.
+     */
     public AccessControl(Supplier<AccessView> accounts, AuditTrail audit) {
         this.accounts = accounts;
         this.audit = audit;
@@ -81,7 +83,8 @@ public final class AccessControl {
     /**
      * Returns the items that a caller may read.
      *
-     * <p>Fails: {@code Denied} if the caller may read nothing of {@code all}, even if it existed.
+     * <p>Throws a {@code Denied} fault if the caller has no read permission for any part of {@code
+     * all}.
      */
     public <T> List<T> readable(
             Caller caller, Resource all, List<T> items, Function<T, Resource> resource) {
@@ -106,7 +109,7 @@ public final class AccessControl {
                 .isPresent();
     }
 
-    /** Returns the test of whether a caller may read a resource. */
+    /** Returns a predicate that tests whether the caller may read a resource. */
     public Predicate<Resource> mayRead(Caller caller) {
         return resource -> permits(caller, Action.READ, resource);
     }
@@ -122,7 +125,10 @@ public final class AccessControl {
                         || Permission.permit(permissions.of(view, user.get()), action, resource));
     }
 
-    /** Requires an administrator; {@code what} completes the sentence <i>no permission to …</i>. */
+    /**
+     * Requires that the caller is an administrator. The error message is "no permission to
+     * administer", followed by {@code what}.
+     */
     public void requireAdmin(Caller caller, String what) {
         if (!isAdmin(caller)) {
             throw FaultException.denied("administer", what);
@@ -156,8 +162,9 @@ public final class AccessControl {
     }
 
     /**
-     * Checks the right to read a configuration that the caller has named by a number. The refusal
-     * repeats that number, because the caller must not learn the name of the configuration.
+     * Requires read permission for a configuration that the caller has requested by a number. The
+     * error message shows only {@code requested}, because the caller must not learn the name of the
+     * configuration.
      */
     public void requireRead(Caller caller, ConfigKey key, String requested) {
         if (!permits(caller, Action.READ, Resource.of(key))) {

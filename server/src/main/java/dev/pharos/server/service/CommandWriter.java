@@ -9,19 +9,22 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Appends a caller's command as its declaration says: checks the right, and writes the log line and
- * the audit entry.
+ * Appends a caller's command to the log. It checks the caller's rights, and writes the log line and
+ * the audit entry that the command declares.
  *
- * <p>Fails: {@code Denied}, thrown; otherwise every stage with {@code FaultException}. Thread: any;
- * never blocks.
+ * <p>A {@code Denied} fault is thrown directly. All other errors fail the returned stage with a
+ * {@code FaultException}. The class is thread-safe and never blocks.
  */
 public record CommandWriter(CommandLog log, AccessControl access, DecisionLog decisions) {
-    /** Appends a command, and returns its outcome unless that is a refusal. */
+    /** Appends a command and returns its outcome. The stage fails if the command is refused. */
     public <O extends Outcome> CompletionStage<O> append(Caller caller, Command<O> command) {
         return append(caller, command, () -> OutcomeStages.applied(log.append(command)));
     }
 
-    /** As above, for a command that {@code appending} hands to the log after checks of its own. */
+    /**
+     * Checks the rights for a command, calls {@code appending}, and logs the outcome. {@code
+     * appending} may run further checks, and then appends the command to the log.
+     */
     public <T> CompletionStage<T> append(
             Caller caller, Command<?> command, Supplier<CompletionStage<T>> appending) {
         Declaration declared = command.declaration();

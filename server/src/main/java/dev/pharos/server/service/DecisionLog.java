@@ -7,11 +7,15 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs the outcome of requested changes, one line each. Thread: any. */
+/** Logs one line for the outcome of each requested change. The class is thread-safe. */
 public final class DecisionLog {
     private final Logger log;
 
-    /** {@code topic}: {@code naming} or {@code config}, which selects the log file. */
+    /**
+     * Creates a decision log.
+     *
+     * @param topic {@code naming} or {@code config}, which selects the log file
+     */
     public DecisionLog(String topic) {
         this.log = LoggerFactory.getLogger("dev.pharos.decision." + topic);
     }
@@ -30,7 +34,10 @@ public final class DecisionLog {
         return outcome;
     }
 
-    /** Logs a command only if it fails; the component that applies it logs its success. */
+    /**
+     * Logs a command only if it fails. A successful command is logged by the component that applies
+     * it.
+     */
     public <T> CompletionStage<T> logRefusal(
             Caller caller, Supplier<String> command, CompletionStage<T> outcome) {
         outcome.whenComplete(
@@ -64,7 +71,7 @@ public final class DecisionLog {
         return caller.user().isEmpty() ? caller.ip() : caller.ip() + " user=" + caller.user();
     }
 
-    /** Formats lazily, only if the line is written. */
+    /** Returns an object that formats the command only if the log line is really written. */
     private static Object lazily(Supplier<String> command) {
         return new Object() {
             @Override

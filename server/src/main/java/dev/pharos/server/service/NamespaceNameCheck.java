@@ -24,20 +24,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Reports clients that use the name of a namespace in place of its id. Such a client gets no error:
- * it finds an empty namespace.
+ * Reports clients that use the name of a namespace instead of its id. Such a client gets no error,
+ * and only sees an empty namespace.
  *
- * <p>A client that listens, subscribes or has registered is reported while it does so. A client
- * that only reads is reported until its address reads with the id, or for five minutes after its
- * last read.
+ * <p>A client is reported as long as it has a listener, a subscription or a registered instance. A
+ * client that only reads is reported for five minutes after its last read, or until a read from its
+ * address uses the id.
  *
- * <p>Limit: {@value #CLIENTS_MAX} addresses for each namespace. Thread: checks run one at a time.
+ * <p>At most {@value #CLIENTS_MAX} addresses are reported for each namespace. Checks run one at a
+ * time.
  */
 public final class NamespaceNameCheck {
     private static final int CLIENTS_MAX = 10;
     private static final Duration AFTER_READ = Duration.ofMinutes(5);
 
-    /** Covers the pause between two long polls. */
+    /**
+     * How long a client is still reported after its subscription ends. This time covers the pause
+     * between two long polls.
+     */
     private static final Duration AFTER_SUBSCRIPTION = Duration.ofSeconds(3);
 
     private final NodeRuntime runtime;
@@ -46,7 +50,10 @@ public final class NamespaceNameCheck {
     private final PushDispatcher dispatcher;
     private final List<NamespaceReads> reads;
 
-    /** For each name in use, the addresses of its clients and the end of their reports in nanos. */
+    /**
+     * The clients that use each namespace name. The inner map holds the address of each client and
+     * the time at which its report expires, in nanoseconds.
+     */
     private final Map<Namespace, Map<String, Long>> clients = new TreeMap<>();
 
     public NamespaceNameCheck(
@@ -62,7 +69,7 @@ public final class NamespaceNameCheck {
         this.reads = List.copyOf(reads);
     }
 
-    /** Starts to check once a second. */
+    /** Starts running the check once a second. */
     public FindingWatch start(Findings findings) {
         return FindingWatch.start(runtime, findings, 1, this::check);
     }
@@ -89,7 +96,10 @@ public final class NamespaceNameCheck {
         return found;
     }
 
-    /** Returns the id for each name of a namespace, unless that name is also an id. */
+    /**
+     * Maps the name of each namespace to its id. Names that are also the id of a namespace are left
+     * out.
+     */
     private Map<Namespace, Namespace> idsByName() {
         List<NamespaceDefinition> all = namespaces.get();
         Map<Namespace, Namespace> ids = new TreeMap<>();
@@ -100,7 +110,8 @@ public final class NamespaceNameCheck {
     }
 
     private void addReaders(Map<Namespace, Namespace> ids) {
-        // An id is watched only while its name is in use, to see which clients were fixed.
+        // While clients use a name, watch its id too. A read with the id shows that a client was
+        // fixed.
         Set<Namespace> watched = new HashSet<>(ids.keySet());
         clients.keySet().forEach(name -> watched.add(requireNonNull(ids.get(name))));
         List<NamespaceReads.Reader> readers =

@@ -7,10 +7,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Collects the addresses of clients that read from some watched namespaces. A read from any other
- * namespace costs one lookup in a small set.
+ * Collects the addresses of clients that read from the watched namespaces. A read from any other
+ * namespace costs only one lookup in a small set.
  *
- * <p>Limit: {@value #KEPT_MAX} readers between two calls of {@link #drain}. Thread: any.
+ * <p>At most {@value #KEPT_MAX} readers are kept between two calls of {@link #drain}. The class is
+ * thread-safe.
  */
 public final class NamespaceReads {
     private static final int KEPT_MAX = 1000;

@@ -9,12 +9,13 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts refused outcomes of the state machines to stages that fail with {@link FaultException}.
+ * Converts the outcomes of state machines to stages. If a command was refused, its stage fails with
+ * a {@link FaultException}.
  */
 public final class OutcomeStages {
     private OutcomeStages() {}
 
-    /** Returns the outcome unless it is a refusal. */
+    /** Returns a stage that completes with the outcome, or fails if the command was refused. */
     public static <O extends Outcome> CompletionStage<O> applied(CompletionStage<O> outcome) {
         return outcome.thenCompose(done -> result(done, done));
     }

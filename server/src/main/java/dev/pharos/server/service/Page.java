@@ -10,19 +10,23 @@ public record Page<T>(long total, long number, long pages, List<T> items) {
     }
 
     /**
-     * Requested page. Limit: none for {@code size}, because memory is only used for existing items.
+     * The page that a caller requests. The size has no upper limit, because only existing items use
+     * memory.
      *
-     * @param number counted from 1
-     * @param size 0 for an empty page
+     * @param number the page number, starting at 1
+     * @param size the number of items on a page, or 0 to request an empty page
      */
     public record Request(long number, long size) {
-        /** Fails: {@code Invalid}. */
+        /** Throws an {@code Invalid} fault if the number is less than 1 or the size is negative. */
         public Request {
             require("pageNo", number, 1);
             require("pageSize", size, 0);
         }
 
-        /** Requests a page that is not empty by itself. Fails: {@code Invalid}. */
+        /**
+         * Creates a request for at least one item. Throws an {@code Invalid} fault if the number or
+         * the size is less than 1.
+         */
         public static Request of(long number, long size) {
             require("pageNo", number, 1);
             require("pageSize", size, 1);
@@ -36,7 +40,7 @@ public record Page<T>(long total, long number, long pages, List<T> items) {
         }
     }
 
-    /** Returns the requested page of {@code all}; an empty one past the end. */
+    /** Returns the requested page of {@code all}. A page after the end of the list is empty. */
     public static <T> Page<T> of(List<T> all, Request page) {
         long pages = page.size() == 0 ? 0 : Math.ceilDiv(all.size(), page.size());
         long from = page.number() > pages ? all.size() : (page.number() - 1) * page.size();

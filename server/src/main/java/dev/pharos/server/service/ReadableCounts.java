@@ -15,11 +15,14 @@ import java.util.function.Predicate;
 /**
  * Counts the services, instances and configurations that a caller may read.
  *
- * <p>Thread: any; reads all services and configurations.
+ * <p>Each call iterates over all services and configurations. The class is thread-safe.
  */
 public record ReadableCounts(
         NamingStateMachine naming, ConfigStateMachine configs, AccessControl access) {
-    /** Numbers of readable things. A configuration that has only gray releases does not count. */
+    /**
+     * The numbers of services, instances and configurations that a caller may read. A configuration
+     * that has only gray releases is not counted.
+     */
     public record Counts(long services, long instances, long configs) {}
 
     public Counts inAllNamespaces(Caller caller) {

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Permissions of each user, collected from all roles once after a change, because every request
- * with a login needs them.
+ * Caches the permissions that each user has through all roles, because every authenticated request
+ * needs them. The cache is reset when users or permissions change.
  *
- * <p>Thread: any; never blocks.
+ * <p>The class is thread-safe and never blocks.
  */
 final class UserPermissions {
     private volatile Collected collected = new Collected(AccessView.EMPTY);
@@ -25,7 +25,10 @@ final class UserPermissions {
             this(view.users(), view.permissions(), new ConcurrentHashMap<>());
         }
 
-        /** Entries of the audit trail change the view too, but not these maps. */
+        /**
+         * Returns whether this cache is still valid for a view. It compares only users and
+         * permissions, because every audit entry also creates a new view.
+         */
         boolean isOf(AccessView view) {
             return users == view.users() && permissions == view.permissions();
         }

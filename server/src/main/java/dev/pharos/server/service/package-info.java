@@ -1,6 +1,7 @@
 /**
- * The use cases, one class each: the only place that checks rights, limits and time. Each subject
- * has a package below this one, which holds the parts that all subjects share.
+ * The use cases of a node. This is the only layer that checks rights and limits, and adds the
+ * current time to commands. Each feature has a subpackage, and this package holds the code that
+ * they share.
  */
 @NullMarked
 package dev.pharos.server.service;

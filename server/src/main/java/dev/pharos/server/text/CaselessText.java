@@ -3,26 +3,32 @@ package dev.pharos.server.text;
 import java.util.stream.IntStream;
 
 /**
- * A text to find in others, in upper or lower case, as {@link String#equalsIgnoreCase} compares.
+ * Searches for a fixed string in other strings, ignoring case like {@link String#equalsIgnoreCase}.
  *
- * <p>It looks for its rarest character with {@link String#indexOf(int)}, which the JVM runs with
- * vector instructions, and compares the rest only there. So it copies nothing, and is quick also
- * for texts too short to skip by. Thread: any.
+ * <p>It first looks for the string's rarest character with {@link String#indexOf(int)}, which the
+ * JVM runs with vector instructions. It compares the whole string only at those positions. This
+ * copies nothing, and is fast even for short search strings. The class is thread-safe.
  */
 public final class CaselessText {
-    /** Characters of configurations, the most frequent first. All others count as rare. */
+    /**
+     * The characters that are common in configurations, the most frequent first. All other
+     * characters count as rare.
+     */
     private static final String BY_FREQUENCY = " etaorsin.lc:d0pm1u-=\"/gh2fb,_vy385469w7kx";
 
-    /** Unicode has no letters with case beyond its first two planes. */
+    /** The end of the first two Unicode planes. No letter beyond them has upper and lower case. */
     private static final int CASED_END = 0x20000;
 
     private final String wanted;
     private final int anchorOffset;
 
-    /** All spellings of the rarest character: k has three, with the Kelvin sign. */
+    /**
+     * All case variants of the rarest character. For example, k has three: k, K and the Kelvin
+     * sign.
+     */
     private final int[] anchors;
 
-    /** {@code wanted} must not be empty. */
+    /** Creates a search for {@code wanted}, which must not be empty. */
     public CaselessText(String wanted) {
         this.wanted = wanted;
         int rarest = 0;
@@ -50,7 +56,9 @@ public final class CaselessText {
         return Character.toLowerCase(Character.toUpperCase(codePoint));
     }
 
-    /** Unit: UTF-16 code units, which are equally many in either case. */
+    /**
+     * Returns the length of a match in UTF-16 code units. It is the same in upper and lower case.
+     */
     public int length() {
         return wanted.length();
     }
@@ -59,7 +67,7 @@ public final class CaselessText {
         return indexIn(text, 0, text.length()) >= 0;
     }
 
-    /** Returns where the first match between {@code begin} and {@code end} starts, or -1. */
+    /** Returns the start index of the first match between {@code begin} and {@code end}, or -1. */
     public int indexIn(String text, int begin, int end) {
         int first = -1;
         int startsEnd = end - wanted.length() + 1;
@@ -70,7 +78,7 @@ public final class CaselessText {
         return first;
     }
 
-    /** Returns where the last match that starts at {@code begin} or later ends, or -1. */
+    /** Returns the end index of the last match that starts at or after {@code begin}, or -1. */
     public int lastEndIn(String text, int begin) {
         int last = -1;
         int startsEnd = text.length() - wanted.length() + 1;

@@ -13,10 +13,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Checks JSON with the parser of Spring Cloud Alibaba, which is Jackson with comments allowed.
+ * Checks JSON with the same parser as Spring Cloud Alibaba, which is Jackson with comments allowed.
  *
- * <p>The check differs from its loader of properties in two ways. It accepts an array, because the
- * rules of Sentinel are arrays. It refuses text after the value, which the loader drops silently.
+ * <p>The check differs from Spring Cloud Alibaba's property loader in two ways. It accepts a
+ * top-level array, because Sentinel rules are arrays. It rejects text after the top-level value,
+ * which that loader silently ignores.
  */
 final class JsonCheck {
 
@@ -53,14 +54,19 @@ final class JsonCheck {
         }
         Optional<JsonLocation> rest = rest(parser);
         if (rest.isPresent()) {
-            return problem(rest.get(), "more text follows the value");
+            return problem(rest.get(), "unexpected text after the end of the JSON value");
         }
         return hasValue || first == JsonToken.START_ARRAY
                 ? Optional.empty()
-                : problem(start, "Spring Cloud Alibaba cannot load an object without any value");
+                : problem(
+                        start,
+                        "Spring Cloud Alibaba cannot load an object that contains no values");
     }
 
-    /** Returns the place of anything but blanks and comments after the value. */
+    /**
+     * Returns the position of any text after the top-level value, ignoring white space and
+     * comments.
+     */
     private static Optional<JsonLocation> rest(JsonParser parser) throws IOException {
         try {
             return Optional.ofNullable(parser.nextToken()).map(_ -> parser.currentTokenLocation());

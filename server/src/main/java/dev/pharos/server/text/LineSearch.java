@@ -5,13 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the lines of a content that have a text, ignoring case, or that have the last part of a
- * dotted key which is nested there. Thread: any.
+ * Finds the lines of a content that contain a search text, ignoring case.
+ *
+ * <p>A dotted key such as {@code a.b} also matches where the content nests {@code b} under {@code
+ * a}. The line with the last part is then the match. The class is thread-safe.
  */
 public final class LineSearch {
     private static final int LINES_MAX = 5;
 
-    /** Characters that a line keeps before and after its match. */
+    /** The number of characters that are shown before and after a match. */
     private static final int CONTEXT_MAX = 100;
 
     private static final String CUT = "…";
@@ -20,26 +22,29 @@ public final class LineSearch {
     private final CaselessText whole;
     private final int[] dots;
 
-    /** First and last part of a dotted key. Only what lies between them in a content is read. */
+    /**
+     * The first part of a dotted key. To save time, a content is scanned only from the first
+     * occurrence of this part to the last occurrence of {@link #lastPart}.
+     */
     private final CaselessText firstPart;
 
     private final CaselessText lastPart;
 
     /**
-     * A line with its first match.
+     * A line with its first match. Positions and lengths are in UTF-16 code units.
      *
-     * @param number counted from 1
-     * @param text with an ellipsis where it was cut
-     * @param matchStart index in {@code text}; unit: UTF-16 code units, as for the length
+     * @param number the line number, starting at 1
+     * @param text the line, with an ellipsis where it was shortened
+     * @param matchStart the index of the match in {@code text}
      */
     public record Line(int number, String text, int matchStart, int matchLength) {}
 
-    /** The first few matching lines, and the number of all. */
+    /** The first few matching lines, and the total number of matching lines. */
     public record Lines(List<Line> first, int count) {
         public static final Lines NONE = new Lines(List.of(), 0);
     }
 
-    /** {@code wanted} must be one line, and not empty. */
+    /** Creates a search for {@code wanted}, which must be a single line and must not be empty. */
     public LineSearch(String wanted) {
         this.wanted = wanted;
         this.whole = new CaselessText(wanted);
@@ -54,7 +59,7 @@ public final class LineSearch {
         return whole.isIn(name);
     }
 
-    /** Returns whether a content has a matching line; much quicker than {@link #lines}. */
+    /** Returns whether a content has a matching line. This is much faster than {@link #lines}. */
     public boolean isIn(String content) {
         int from = firstPart.indexIn(content, 0, content.length());
         if (from < 0 || dots.length == 0) {
@@ -98,7 +103,7 @@ public final class LineSearch {
     private static Line line(int number, String content, int begin, int end, Match match) {
         int from = Math.max(begin, match.start() - CONTEXT_MAX);
         int to = Math.min(end, match.start() + match.length() + CONTEXT_MAX);
-        // A cut never divides a surrogate pair.
+        // Do not cut in the middle of a surrogate pair.
         if (from > begin && Character.isLowSurrogate(content.charAt(from))) {
             from--;
         }

@@ -1,6 +1,9 @@
 package dev.pharos.server.text;
 
-/** Characters that keyboards and editors insert in place of ASCII characters or invisibly. */
+/**
+ * Handles invisible characters, and characters that look like ASCII but are not. Keyboards and
+ * editors often insert them unnoticed.
+ */
 public final class LookalikeCharacters {
     private static final char WIDE_FIRST = '\uFF01';
     private static final char WIDE_LAST = '\uFF5E';
@@ -8,7 +11,7 @@ public final class LookalikeCharacters {
 
     private LookalikeCharacters() {}
 
-    /** Returns whether the character is invisible: white space of any width, or without a width. */
+    /** Returns whether the character is any kind of white space, including zero-width spaces. */
     public static boolean isBlank(char character) {
         return Character.isWhitespace(character)
                 || Character.isSpaceChar(character)
@@ -30,8 +33,8 @@ public final class LookalikeCharacters {
     }
 
     /**
-     * Replaces full-width characters, which Chinese and Japanese input methods insert, by their
-     * ASCII equivalents, and blanks of any kind by spaces. Line breaks stay.
+     * Replaces full-width characters with their ASCII equivalents, and Unicode spaces with ordinary
+     * spaces. Line breaks are kept. Chinese and Japanese input methods insert such characters.
      */
     public static String ascii(String text) {
         StringBuilder plain = new StringBuilder(text.length());
@@ -52,7 +55,10 @@ public final class LookalikeCharacters {
         return plain.toString();
     }
 
-    /** Escapes control characters as in Java, so that the text fits into a message of one line. */
+    /**
+     * Replaces control characters and unusual spaces with Java escapes, so that they are visible in
+     * a one-line message.
+     */
     public static String visible(String text) {
         StringBuilder shown = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {

@@ -6,17 +6,21 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Finds a dotted key that YAML or JSON spreads over several levels. The key may be any part of the
- * whole path, in upper or lower case; lists add nothing to a path.
+ * Finds a dotted key such as {@code a.b.c} where YAML or JSON nests it over several levels. The key
+ * may match any part of the full path, ignoring case. List indexes are not part of a path.
  *
- * <p>This is a scan and no parser, so it also reads contents with mistakes, and is quick enough for
- * all contents of a node. Limit: it does not look into YAML's {@code {a: b}}, nor follow aliases.
+ * <p>This class scans the text without parsing it. So it also works on contents with syntax errors,
+ * and is fast enough to search all contents of a node. It does not look into YAML flow mappings
+ * such as {@code {a: b}}, and does not follow aliases.
  */
 final class NestedKeys {
-    /** Place of the last part of a key in a content. */
+    /** The position of the last part of a dotted key in a content. */
     record Match(int start, int length) {}
 
-    /** A key of the content, with its indentation or its number of braces. */
+    /**
+     * A key in the content. Its level is its indentation in YAML, or the number of open braces in
+     * JSON.
+     */
     private record Key(int level, int start, int end) {}
 
     private final String wanted;
@@ -31,7 +35,10 @@ final class NestedKeys {
         this.text = text;
     }
 
-    /** Returns the places of the dots in a key; none for a text that cannot be a dotted key. */
+    /**
+     * Returns the indexes of the dots in a key. The result is empty if the text is not a dotted
+     * key.
+     */
     static int[] dots(String wanted) {
         boolean isKey = Arrays.stream(wanted.split("\\.", -1)).noneMatch(String::isBlank);
         return IntStream.range(0, isKey ? wanted.length() : 0)
@@ -40,10 +47,11 @@ final class NestedKeys {
     }
 
     /**
-     * Returns the matches in their order.
+     * Returns the matches in the order in which they appear.
      *
-     * @param dots those of {@code wanted}
-     * @param from index before which no part of a match lies, as none lies after {@code to}
+     * @param dots the indexes of the dots in {@code wanted}
+     * @param from the start of the range that contains all parts of all matches
+     * @param to the end of that range
      */
     static List<Match> find(String wanted, int[] dots, String text, int from, int to) {
         NestedKeys scan = new NestedKeys(wanted, dots, text);
@@ -130,7 +138,10 @@ final class NestedKeys {
         enter(new Key(start - begin, start + quote, keyEnd - quote));
     }
 
-    /** YAML's dashes and colons have a meaning only before a blank or the end of the line. */
+    /**
+     * Returns whether a dash or colon is YAML syntax, which requires that a space or the end of the
+     * line follows.
+     */
     private boolean isIndicator(char indicator, int at, int lineEnd) {
         return text.charAt(at) == indicator && (at + 1 == lineEnd || text.charAt(at + 1) <= ' ');
     }
@@ -152,12 +163,18 @@ final class NestedKeys {
         path.add(key);
     }
 
-    /** Rules out most keys by their first letter: the cases of ASCII differ in one bit. */
+    /**
+     * Quickly rules out most keys by their first character. Upper and lower case ASCII letters
+     * differ in only one bit.
+     */
     private static boolean mayBeEqual(char one, char other) {
         return (one | other) >= 0x80 || (one | 0x20) == (other | 0x20);
     }
 
-    /** Returns whether the path, joined with dots, ends with so many first characters. */
+    /**
+     * Returns whether the current path, joined with dots, ends with the first {@code count}
+     * characters of the wanted key.
+     */
     private boolean pathEndsWith(int count) {
         int left = count;
         for (Key key : path.reversed()) {

@@ -1,12 +1,13 @@
 package dev.pharos.server.text;
 
 /**
- * Writes paths and names into commands that messages name, so that the commands work when pasted.
+ * Quotes paths and names for the commands that messages suggest, so that users can paste these
+ * commands into a shell.
  */
 public final class ShellWords {
     private ShellWords() {}
 
-    /** Returns a word that a POSIX shell reads as this text. */
+    /** Quotes a text for a POSIX shell, if necessary. */
     public static String quoted(String text) {
         return text.matches("[\\w/.:=@+,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }

@@ -14,8 +14,8 @@ import org.yaml.snakeyaml.parser.Parser;
 import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
- * Loads YAML as Spring Boot does, and drops the values. It creates only standard types, such as
- * maps, lists and numbers. Source: Spring Boot 4.0.
+ * Loads YAML in the same way as Spring Boot 4.0, only to find errors. It creates only standard
+ * types, such as maps, lists and numbers, and discards them.
  */
 final class SpringYamlLoader extends SafeConstructor {
 
@@ -34,7 +34,7 @@ final class SpringYamlLoader extends SafeConstructor {
         setAllowDuplicateKeys(false);
     }
 
-    /** Returns the limits of Spring Boot. */
+    /** Returns the loader options with the same limits as Spring Boot. */
     static LoaderOptions options() {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
@@ -43,8 +43,8 @@ final class SpringYamlLoader extends SafeConstructor {
     }
 
     /**
-     * Loads all documents. {@link YamlSize} must have accepted the text, because aliases are
-     * followed here. Fails: {@code YAMLException}.
+     * Loads all documents, and throws a {@code YAMLException} if one is invalid. Check the text
+     * with {@link YamlSize} first, because this method expands aliases.
      */
     void load(Parser parser) {
         Composer composer = new Composer(parser, new WithoutDates(), getLoadingConfig());
@@ -55,7 +55,10 @@ final class SpringYamlLoader extends SafeConstructor {
         }
     }
 
-    /** Adds the place to errors that SnakeYAML reports without one, such as a wrong number. */
+    /**
+     * Adds the position to errors for which SnakeYAML reports no position, such as an invalid
+     * number.
+     */
     @Override
     protected Object constructObject(Node node) {
         try {
@@ -65,11 +68,11 @@ final class SpringYamlLoader extends SafeConstructor {
         } catch (RuntimeException _) {
             String type = node.getTag().getValue().replace(Tag.PREFIX, "");
             throw new YamlProblem(
-                    node.getStartMark(), "the value is not a valid " + type + "; quote it");
+                    node.getStartMark(), "the value is not a valid " + type + "; put it in quotes");
         }
     }
 
-    /** Refuses keys inside a list that are not text, because Spring fails on them. */
+    /** Rejects non-string keys in maps inside a list, because Spring cannot load them. */
     private static void checkKeys(Node node, boolean isInList) {
         if (node instanceof SequenceNode list && list.getTag().equals(Tag.SEQ)) {
             list.getValue().forEach(item -> checkKeys(item, true));

@@ -17,22 +17,25 @@ import org.xml.sax.SAXParseException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * Predicts whether Spring Boot and Spring Cloud Alibaba can load a text as YAML, JSON, XML or
- * properties. It loads nothing that the text refers to.
+ * Checks whether Spring Boot and Spring Cloud Alibaba can load a text as YAML, JSON, XML or
+ * properties. It never loads external resources that the text refers to.
  */
 public final class SyntaxCheck {
 
-    /** Types of contents that are checked. */
+    /** The content types whose syntax is checked. */
     public static final List<String> TYPES = List.of("yaml", "json", "xml", "properties");
 
     private static final Pattern UNICODE_ESCAPE = Pattern.compile("u\\p{XDigit}{4}");
 
-    /** A comment, or a line that has nothing but the backslash that joins it to the next line. */
+    /** Matches a comment line, or a line that contains only a continuation backslash. */
     private static final Pattern OUTSIDE_PROPERTY = Pattern.compile("[ \\t\\f]*+([#!]|\\\\\\z)");
 
     private SyntaxCheck() {}
 
-    /** Returns the first problem; empty also for a blank text, and for other types. */
+    /**
+     * Returns the first syntax error, if there is one. Blank texts and types that are not in {@link
+     * #TYPES} are not checked.
+     */
     public static Optional<SyntaxProblem> check(String type, String content) {
         String text = TextEncoding.withoutMark(content);
         if (text.isBlank()) {
@@ -47,7 +50,10 @@ public final class SyntaxCheck {
         };
     }
 
-    /** Parses the bytes in UTF-8 as Spring does, so the declared encoding must fit them. */
+    /**
+     * Checks XML. Like Spring, it parses the UTF-8 bytes of the text, so a declared encoding must
+     * be compatible with those bytes.
+     */
     private static Optional<SyntaxProblem> xml(String text) {
         try {
             SAXParserFactory factory = SAXParserFactory.newDefaultInstance();
@@ -73,17 +79,21 @@ public final class SyntaxCheck {
         } catch (SAXException | IOException broken) {
             return Optional.of(new SyntaxProblem("XML", 1, 1, String.valueOf(broken.getMessage())));
         } catch (ParserConfigurationException impossible) {
-            throw new IllegalStateException("the parser of the JDK has these features", impossible);
+            throw new IllegalStateException(
+                    "the XML parser of this Java runtime does not support the required security"
+                            + " features",
+                    impossible);
         }
     }
 
     /**
-     * Finds a broken escape outside of comments, which is all that Spring refuses. Spring takes a
-     * byte order mark for the start of a key, so no comment can follow it.
+     * Checks properties for an invalid Unicode escape outside of comments, which is the only error
+     * that Spring rejects. Spring reads a byte-order mark as the start of a key, so a line that
+     * starts with that mark is never a comment.
      */
     private static Optional<SyntaxProblem> properties(String text) {
         int number = 0;
-        boolean continues = false; // whether an earlier line has begun this property
+        boolean continues = false; // whether this line continues the previous line
         for (String line : text.lines().toList()) {
             number++;
             if (!continues && OUTSIDE_PROPERTY.matcher(line).lookingAt()) {
@@ -102,8 +112,8 @@ public final class SyntaxCheck {
                                     "properties",
                                     number,
                                     at + 1,
-                                    "\\u needs four hexadecimal digits; a backslash is"
-                                            + " written \\\\"));
+                                    "\\u needs four hexadecimal digits; for a literal backslash,"
+                                            + " write \\\\"));
                 }
             }
         }

@@ -13,24 +13,30 @@ import java.util.regex.Pattern;
 public final class TextEncoding {
     private static final int ASCII_END = 0x80;
 
-    /** Rows of GBK with its punctuation and the 3,755 most frequent characters. */
+    /**
+     * The ranges of GBK lead bytes for punctuation and for the 3,755 most frequent Chinese
+     * characters.
+     */
     private static final int[][] FREQUENT_ROWS = {{0xA1, 0xA3}, {0xB0, 0xD7}};
 
     private static final int TRAIL_MIN = 0xA1;
 
     private static final char UNREADABLE = '\uFFFD';
 
-    /** Symbols, or more than two accented letters in a row. */
+    /**
+     * Matches rare symbols, or three accented letters in a row. Both are unlikely in real
+     * windows-1252 text.
+     */
     private static final Pattern UNUSUAL_IN_WORDS =
             Pattern.compile(
                     "[\\x{80}-\\x{9F}¤¦¨¬¯±²³´¶¸¹¼½¾ƒˆ‰˜†‡]|[^\\x{00}-\\x{BF}€‘’“”„–—…]{3}");
 
     private TextEncoding() {}
 
-    /** Byte-order mark with its encoding and length in bytes. */
+    /** A byte-order mark, with its encoding and its length in bytes. */
     record ByteOrderMark(Charset encoding, int length) {}
 
-    /** Returns the byte-order mark at the beginning. */
+    /** Returns the byte-order mark at the start of the bytes, if there is one. */
     static Optional<ByteOrderMark> mark(byte[] bytes) {
         if (startsWith(bytes, 0xEF, 0xBB, 0xBF)) {
             return Optional.of(new ByteOrderMark(UTF_8, 3));
@@ -44,9 +50,9 @@ public final class TextEncoding {
     }
 
     /**
-     * Detects the most likely encoding. Checks for a byte-order mark, then for the zero bytes that
-     * ASCII characters have in UTF-16, then for valid UTF-8. Otherwise decides between GBK and
-     * windows-1252 by the characters that the bytes would stand for.
+     * Detects the most likely encoding. It checks for a byte-order mark, then for the zero bytes
+     * that ASCII characters have in UTF-16, and then for valid UTF-8. If none of these apply, it
+     * chooses GBK or windows-1252, whichever gives the more plausible characters.
      */
     public static Charset detect(byte[] bytes) {
         return mark(bytes)
@@ -58,9 +64,9 @@ public final class TextEncoding {
     }
 
     /**
-     * Returns the detected encoding if it is certain enough to recommend it. Text in Big5 or
-     * Shift_JIS, for example, also consists of characters in GBK or windows-1252, but of unlikely
-     * ones.
+     * Returns the detected encoding, or empty if the decoded text looks implausible. For example,
+     * text in Big5 or Shift_JIS can be decoded as GBK or windows-1252, but the result has many rare
+     * characters.
      */
     public static Optional<Charset> recommend(byte[] bytes) {
         Charset likely = detect(bytes);
@@ -82,18 +88,21 @@ public final class TextEncoding {
         return bytes.length == 2 && Byte.toUnsignedInt(bytes[1]) < TRAIL_MIN;
     }
 
-    /** Decodes UTF-8; returns nothing if any byte is invalid. */
+    /** Decodes UTF-8. Returns empty if the bytes are not valid UTF-8. */
     public static Optional<String> utf8(byte[] bytes) {
         String text = new String(bytes, UTF_8);
         return Arrays.equals(text.getBytes(UTF_8), bytes) ? Optional.of(text) : Optional.empty();
     }
 
-    /** Removes the byte-order mark with which some editors begin a text. */
+    /** Removes the byte-order mark that some editors put at the start of a text. */
     public static String withoutMark(String text) {
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 
-    /** Detects UTF-16 without a mark if at least half of the code units are ASCII characters. */
+    /**
+     * Detects UTF-16 without a byte-order mark, if at least half of the code units are ASCII
+     * characters.
+     */
     private static Optional<Charset> utf16(byte[] bytes) {
         int[] zeros = zeros(bytes);
         int half = Math.max(1, bytes.length / 4);
@@ -106,9 +115,9 @@ public final class TextEncoding {
     }
 
     /**
-     * Detects UTF-16 without a mark if few code units are ASCII characters, as in Chinese text:
-     * only the upper or only the lower bytes contain zeros. Other encodings have no zero bytes at
-     * all.
+     * Detects UTF-16 without a byte-order mark in text with few ASCII characters, such as Chinese
+     * text. Such text has zero bytes only at even or only at odd positions. Other encodings have no
+     * zero bytes at all.
      */
     private static Optional<Charset> sparseUtf16(byte[] bytes) {
         int[] zeros = zeros(bytes);
@@ -127,7 +136,7 @@ public final class TextEncoding {
         return zeros;
     }
 
-    /** Detects the encoding of bytes that are not Unicode: GBK or windows-1252. */
+    /** Chooses between GBK and windows-1252 for bytes that are not Unicode. */
     public static Charset legacy(byte[] bytes) {
         int frequent = 0;
         int others = 0;

@@ -10,12 +10,12 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
- * Lines of a text file that was written in an editor, in any encoding.
+ * The lines of a text file that was written in an editor, in any encoding.
  *
  * <p>If the file is neither UTF-8 nor UTF-16, each line is decoded separately, so that a comment in
  * an old encoding does not affect the other lines.
  *
- * @param lines without line breaks
+ * @param lines the lines, without their line breaks
  */
 public record TextLines(List<String> lines) {
     private static final String LINE_END = "\r\n|\n|\r";
@@ -48,8 +48,8 @@ public record TextLines(List<String> lines) {
     }
 
     /**
-     * Returns the first line with a NUL character, counted from 1. Such a line is usually left by a
-     * crash during writing.
+     * Returns the number of the first line that contains a NUL character, starting at 1. Such a
+     * line is usually the result of a crash while the file was written.
      */
     public OptionalInt firstWithNul() {
         return IntStream.range(0, lines.size())
@@ -58,7 +58,7 @@ public record TextLines(List<String> lines) {
                 .findFirst();
     }
 
-    /** Returns the lines with a line feed after each but the last. */
+    /** Returns the lines joined with line feeds. */
     public String text() {
         return String.join("\n", lines);
     }

@@ -13,18 +13,21 @@ import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
 
 /**
- * Checks YAML with SnakeYAML, the loader of Spring Boot. A first pass parses the text and measures
- * it. A second pass loads the text, if its size is safe for the memory of a node.
+ * Checks YAML with SnakeYAML, which Spring Boot also uses. The first pass parses the text and
+ * measures its size. The second pass loads the text, but only if it is small enough for the node's
+ * memory.
  */
 final class YamlCheck {
 
-    /** Unit: characters. */
+    /** The maximum number of characters in a text that is checked. */
     private static final int LENGTH_MAX = 3_000_000;
 
-    /** SnakeYAML needs quadratic time for a long line. Unit: characters. */
+    /**
+     * The maximum number of characters in a line. SnakeYAML needs quadratic time for a long line.
+     */
     private static final int LINE_MAX = 1 << 18;
 
-    /** A loaded key or value takes about 300 bytes of memory. */
+    /** The maximum number of keys and values to load. Each takes about 300 bytes of memory. */
     private static final int LOADED_NODES_MAX = 100_000;
 
     private YamlCheck() {}
@@ -60,11 +63,14 @@ final class YamlCheck {
         return new ParserImpl(new StreamReader(text), options);
     }
 
-    /** Rewords the two most common problems. */
+    /**
+     * Returns the error message. SnakeYAML's messages for the two most common errors are replaced
+     * with clearer ones.
+     */
     private static String reason(MarkedYAMLException broken) {
         String reason = broken.getProblem();
         if (broken instanceof DuplicateKeyException) {
-            return "the key " + reason.replaceFirst("found duplicate key ", "") + " is there twice";
+            return "the key " + reason.replaceFirst("found duplicate key ", "") + " appears twice";
         }
         return reason.startsWith("found character '\\t")
                 ? "a tab is not allowed here; use spaces"

@@ -3,7 +3,7 @@ package dev.pharos.server.text;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
-/** A problem that Pharos finds in YAML, in the form in which SnakeYAML reports its own problems. */
+/** An error that Pharos itself finds in YAML. It has the same form as the errors of SnakeYAML. */
 final class YamlProblem extends MarkedYAMLException {
     private static final long serialVersionUID = 1;
 

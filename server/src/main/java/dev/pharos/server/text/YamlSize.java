@@ -18,11 +18,15 @@ import org.yaml.snakeyaml.parser.Parser;
  */
 final class YamlSize {
 
-    /** With more values than this, an application needs gigabytes of memory. */
+    /**
+     * The limit for the number of values after aliases are expanded. With more values, an
+     * application would need gigabytes of memory.
+     */
     private static final long EXPANDED_MAX = 10_000_000;
 
     /**
-     * The numbers of the first and the last node of a value; {@code last} is 0 while it is open.
+     * The numbers of the first and the last YAML node of a value. {@code last} is 0 until the end
+     * of the value has been read.
      */
     private static final class Span {
         private final long first;
@@ -42,7 +46,10 @@ final class YamlSize {
         this.depthMax = depthMax;
     }
 
-    /** Returns the count. Fails: {@code YAMLException}, for wrong syntax, depth or aliases. */
+    /**
+     * Returns the number of YAML nodes. Throws a {@code YAMLException} for a syntax error, too deep
+     * nesting or an invalid alias.
+     */
     static long of(Parser parser, LoaderOptions options) {
         YamlSize size = new YamlSize(options.getNestingDepthLimit());
         while (!parser.checkEvent(Event.ID.StreamEnd)) {
@@ -66,7 +73,8 @@ final class YamlSize {
 
     private void begin(NodeEvent node) {
         if (open.size() > depthMax) {
-            throw new YamlProblem(node.getStartMark(), "more than " + depthMax + " levels");
+            throw new YamlProblem(
+                    node.getStartMark(), "more than " + depthMax + " levels of nesting");
         }
         Span span = new Span(++nodes);
         open.push(span);
@@ -81,7 +89,9 @@ final class YamlSize {
         if (target == null) {
             throw new YamlProblem(
                     alias.getStartMark(),
-                    "no anchor is named " + name + "; quote a text that begins with *");
+                    "no anchor is named "
+                            + name
+                            + "; if this is a text that starts with *, put it in quotes");
         }
         if (target.last == 0) {
             throw new YamlProblem(alias.getStartMark(), "the anchor " + name + " contains itself");

@@ -1,4 +1,7 @@
-/** Text as editors save it and people type it: encodings, lines, full-width characters. */
+/**
+ * Utilities for text that people write: detecting encodings, handling full-width characters,
+ * checking syntax, and searching.
+ */
 @NullMarked
 package dev.pharos.server.text;
 

@@ -15,17 +15,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Files with a certificate and its private key: PEM, or a key store of the type PKCS12 or JKS. The
- * content tells which.
+ * The files with a certificate and its private key. They can be PEM files, or a PKCS12 or JKS key
+ * store. The format is detected from the content.
  *
- * @param certificate chain in PEM, or key store
- * @param key private key in PEM; absent: it is in the file of the certificate
- * @param passwords of the key store and of the key
- * @param alias entry of the key store; empty for the first one with a key
+ * @param certificate the certificate chain in PEM, or the key store
+ * @param key the private key in PEM, or empty if the key is in the certificate file
+ * @param passwords the passwords of the key store and of the key
+ * @param alias the key store entry to use, or an empty string for the first entry with a key
  */
 public record CertificateFiles(
         NamedFile certificate, Optional<NamedFile> key, Passwords passwords, String alias) {
-    /** Passwords; empty where there is none. */
+    /** The passwords of the key store and of the key. An empty string means no password. */
     public record Passwords(String store, String key) {
         public static final Passwords NONE = new Passwords("", "");
 
@@ -42,14 +42,14 @@ public record CertificateFiles(
     /**
      * Reads the files.
      *
-     * @throws IOException with one line that names the setting, the file and what is wrong
+     * @throws IOException with a one-line message that names the setting, the file and the problem
      */
     Credentials load() throws IOException {
         byte[] content = certificate.read();
         Credentials loaded = Pem.isPem(content) ? pem(content) : store(content);
         if (!loaded.match()) {
             throw key.orElse(certificate)
-                    .refused("the private key does not fit the certificate " + loaded);
+                    .refused("the private key does not match the certificate " + loaded);
         }
         return loaded;
     }
@@ -82,7 +82,7 @@ public record CertificateFiles(
         }
     }
 
-    /** Opens a key store; the JDK recognizes PKCS12 and JKS by the content. */
+    /** Opens a key store. The JDK detects from the content whether it is PKCS12 or JKS. */
     static KeyStore open(NamedFile file, byte[] content, String password) throws IOException {
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
@@ -92,7 +92,7 @@ public record CertificateFiles(
             throw file.refused(
                     e.getCause() instanceof UnrecoverableKeyException
                             ? "the password of the key store is wrong"
-                            : "it is neither PEM nor a key store of the type PKCS12 or JKS");
+                            : "it is neither PEM nor a PKCS12 or JKS key store");
         } catch (GeneralSecurityException e) {
             throw file.refused("the key store cannot be read: " + e.getMessage());
         }

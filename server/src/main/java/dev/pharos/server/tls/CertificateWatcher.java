@@ -15,11 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the {@link TlsContext} of the present certificate files. It reads them again when they
- * change; until they can be used, the former ones stay in use.
+ * Holds the current {@link TlsContext}, and reloads it when the certificate files change. If the
+ * new files cannot be used, the old certificate stays in use.
  *
- * <p>It compares contents, because tools replace files in many ways: by links, by renaming, in
- * place, with old dates.
+ * <p>Changes are detected by comparing the contents. Timestamps are unreliable, because tools may
+ * swap links, rename files, or keep old dates.
  */
 final class CertificateWatcher implements AutoCloseable {
     static final Duration INTERVAL = Duration.ofSeconds(2);
@@ -35,7 +35,7 @@ final class CertificateWatcher implements AutoCloseable {
     private volatile TlsContext context;
     private final RepeatingTimer timer = new RepeatingTimer();
 
-    /** Digest of the files that {@link #context} was made of, or that cannot be used. */
+    /** The digest of the files at the last attempt to load them, whether or not it succeeded. */
     private int known;
 
     private int seen;
@@ -74,7 +74,8 @@ final class CertificateWatcher implements AutoCloseable {
     private void look() {
 
         int now = digest();
-        // Certificate and key are replaced one after the other, so wait until both stay the same.
+        // The certificate and the key are replaced one after the other, so wait until the files
+        // stop changing.
         if (now != known && now == seen) {
             known = now;
             reload();

@@ -18,25 +18,25 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * TLS of the command line.
+ * The TLS settings of the command line.
  *
- * @param trust who may have signed the certificate of the node; absent: the authorities that the
- *     JDK knows
- * @param own certificate for nodes that require one
+ * @param trust the trusted certificates, or empty to use the JDK's certificate authorities
+ * @param own the client certificate, for nodes that require one
  */
 public record ClientTls(Optional<TrustFile> trust, Optional<CertificateFiles> own) {
     /**
-     * Returns sockets for a node.
+     * Returns a socket factory that verifies the node's certificate.
      *
-     * @throws IOException with one line that names the option, the file and what is wrong
+     * @throws IOException with a one-line message that names the option, the file and the problem
      */
     public SSLSocketFactory sockets() throws IOException {
         return sockets(trust.isPresent() ? trusted(trust.get().load()) : new TrustManager[0]);
     }
 
     /**
-     * Returns sockets that accept any certificate: only for a node that runs on a data folder of
-     * this machine, whose certificate is rarely for the loopback address.
+     * Returns a socket factory that accepts any certificate. Use it only for a node whose data
+     * folder is on this machine. That node's certificate is usually not valid for the loopback
+     * address.
      */
     public SSLSocketFactory socketsToOwnNode() throws IOException {
         return sockets(new TrustManager[] {new AnyCertificate()});
@@ -49,7 +49,7 @@ public record ClientTls(Optional<TrustFile> trust, Optional<CertificateFiles> ow
             context.init(keys, trusted.length == 0 ? null : trusted, new SecureRandom());
             return context.getSocketFactory();
         } catch (GeneralSecurityException e) {
-            throw new IOException("this Java has no TLS: " + e.getMessage(), e);
+            throw new IOException("this Java runtime does not support TLS: " + e.getMessage(), e);
         }
     }
 
@@ -63,7 +63,7 @@ public record ClientTls(Optional<TrustFile> trust, Optional<CertificateFiles> ow
             factory.init(store, new char[0]);
             return factory.getKeyManagers();
         } catch (GeneralSecurityException e) {
-            throw new IOException("the certificate cannot be used: " + e.getMessage(), e);
+            throw new IOException("the client certificate cannot be used: " + e.getMessage(), e);
         }
     }
 
@@ -78,7 +78,7 @@ public record ClientTls(Optional<TrustFile> trust, Optional<CertificateFiles> ow
             factory.init(store);
             return factory.getTrustManagers();
         } catch (GeneralSecurityException e) {
-            throw new IOException("the certificates cannot be used: " + e.getMessage(), e);
+            throw new IOException("the trusted certificates cannot be used: " + e.getMessage(), e);
         }
     }
 

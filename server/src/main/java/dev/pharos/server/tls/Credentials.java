@@ -8,9 +8,9 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * Private key with its certificates.
+ * A private key with its certificate chain.
  *
- * @param chain begins with the certificate of the key
+ * @param chain the chain, starting with the certificate for the key
  */
 record Credentials(PrivateKey key, List<X509Certificate> chain) {
     private static final byte[] SAMPLE = {1, 2, 3, 4};
@@ -19,7 +19,10 @@ record Credentials(PrivateKey key, List<X509Certificate> chain) {
         return chain.getFirst();
     }
 
-    /** Returns whether the certificate is for this key: whether it verifies its signature. */
+    /**
+     * Returns whether the certificate belongs to this key. It signs a sample with the key, and
+     * verifies the signature with the certificate.
+     */
     boolean match() {
         PublicKey open = certificate().getPublicKey();
         if (!open.getAlgorithm().equals(key.getAlgorithm())) {

@@ -6,7 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** File that a setting names, so that each message about it names both. */
+/**
+ * A file together with the name of the setting that refers to it, so that error messages can show
+ * both.
+ */
 public record NamedFile(String setting, Path path) {
     byte[] read() throws IOException {
         try {
@@ -14,7 +17,7 @@ public record NamedFile(String setting, Path path) {
         } catch (NoSuchFileException _) {
             throw refused("the file does not exist");
         } catch (AccessDeniedException _) {
-            throw refused("this user may not read the file");
+            throw refused("the current user has no permission to read the file");
         } catch (IOException e) {
             throw refused("the file cannot be read: " + e.getMessage());
         }

@@ -14,11 +14,13 @@ import java.util.Base64;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Certificate with which the command line identifies itself at a node of its own machine that
- * requires one from clients. The node signs a new one at each start, since its own certificate is
- * often not allowed for clients.
+ * The client certificate that the command line uses for a node on the same machine, if that node
+ * requires client certificates.
  *
- * @param pem certificate and private key, for a file that only the owner of the node can read
+ * <p>The node generates a new certificate at each start. Its server certificate cannot be reused,
+ * because such certificates often do not allow client authentication.
+ *
+ * @param pem the certificate and the private key, for a file that only the node's owner can read
  */
 public record OperatorCertificate(X509Certificate certificate, String pem) {
     private static final X500Principal NAME = new X500Principal("CN=pharos operator");
@@ -29,11 +31,11 @@ public record OperatorCertificate(X509Certificate certificate, String pem) {
     private static final int LONG_TIME = 0x18;
     private static final int SEQUENCE = 0x30;
 
-    /** ecdsa-with-SHA256. Source: RFC 5758. */
+    /** The algorithm identifier for ecdsa-with-SHA256 (RFC 5758). */
     private static final byte[] ALGORITHM =
             der(SEQUENCE, new byte[] {6, 8, 0x2a, (byte) 0x86, 0x48, (byte) 0xce, 0x3d, 4, 3, 2});
 
-    /** Generates a key, and a certificate that it signs itself. */
+    /** Generates a key pair and a self-signed certificate. */
     public static OperatorCertificate generate() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
@@ -48,7 +50,8 @@ public record OperatorCertificate(X509Certificate certificate, String pem) {
                             SEQUENCE,
                             body,
                             ALGORITHM,
-                            der(BITS, new byte[1], signature.sign())); // no unused bits
+                            // The zero byte says that the bit string has no unused bits.
+                            der(BITS, new byte[1], signature.sign()));
             X509Certificate certificate =
                     (X509Certificate)
                             CertificateFactory.getInstance("X.509")
@@ -61,14 +64,17 @@ public record OperatorCertificate(X509Certificate certificate, String pem) {
         }
     }
 
-    /** Returns the signed part. Source: RFC 5280, version 1, which has no extensions. */
+    /**
+     * Returns the part of the certificate that is signed. It uses X.509 version 1, which has no
+     * extensions (RFC 5280).
+     */
     private static byte[] body(byte[] publicKey) {
         return der(
                 SEQUENCE,
                 der(INTEGER, new byte[] {1}),
                 ALGORITHM,
                 NAME.getEncoded(),
-                // Without an end, as the node replaces it.
+                // The certificate never expires, because the node replaces it at each start.
                 der(
                         SEQUENCE,
                         der(UTC_TIME, ascii("000101000000Z")),
@@ -77,7 +83,7 @@ public record OperatorCertificate(X509Certificate certificate, String pem) {
                 publicKey);
     }
 
-    /** Encodes a value in DER. Source: X.690. */
+    /** Encodes a value in DER (X.690). */
     private static byte[] der(int tag, byte[]... parts) {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         for (byte[] part : parts) {
@@ -106,7 +112,7 @@ public record OperatorCertificate(X509Certificate certificate, String pem) {
         return "-----BEGIN " + kind + "-----\n" + text + "\n-----END " + kind + "-----\n";
     }
 
-    /** Does not show the key. */
+    /** Returns only the name, so that the private key never appears in logs. */
     @Override
     public String toString() {
         return NAME.getName();

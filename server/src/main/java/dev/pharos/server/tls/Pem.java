@@ -33,7 +33,7 @@ final class Pem {
         return text(content).contains("-----BEGIN ");
     }
 
-    /** Returns all certificates of a file, which may contain other text and a key too. */
+    /** Returns all certificates in a file. Other text and keys in the file are ignored. */
     static List<X509Certificate> certificates(NamedFile file, byte[] content) throws IOException {
         try {
             CertificateFactory factory = CertificateFactory.getInstance("X.509");
@@ -55,9 +55,10 @@ final class Pem {
     }
 
     /**
-     * Returns the private key of a file.
+     * Returns the private key in a file.
      *
-     * @param algorithm the certificate's algorithm, as PKCS#8 does not name it in the text
+     * @param algorithm the algorithm of the certificate, which is needed because a PKCS#8 header
+     *     does not name it
      */
     static PrivateKey key(NamedFile file, byte[] content, String password, String algorithm)
             throws IOException {
@@ -70,8 +71,8 @@ final class Pem {
             throw file.refused(
                     "its private key has the old format "
                             + kind
-                            + " (expected: PKCS#8; openssl pkcs8 -topk8 -nocrypt -in OLD -out NEW"
-                            + " converts it)");
+                            + " (expected: PKCS#8; convert it with openssl pkcs8 -topk8 -nocrypt"
+                            + " -in OLD -out NEW)");
         }
         try {
             byte[] bytes = Base64.getMimeDecoder().decode(matcher.group(2));
@@ -82,7 +83,7 @@ final class Pem {
             return KeyFactory.getInstance(algorithm).generatePrivate(plain);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw file.refused(
-                    "its private key is damaged, or does not fit the certificate, whose algorithm"
+                    "its private key is damaged or does not match the certificate, whose algorithm"
                             + " is "
                             + algorithm);
         }
@@ -91,14 +92,15 @@ final class Pem {
     private static PKCS8EncodedKeySpec decrypted(NamedFile file, byte[] bytes, String password)
             throws IOException {
         if (password.isEmpty()) {
-            throw file.refused("its private key is encrypted (expected: its password)");
+            throw file.refused("its private key is encrypted, but no password is set for it");
         }
         try {
             EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(bytes);
             String scheme =
                     info.getAlgName().startsWith("PBE")
                             ? info.getAlgName()
-                            : info.getAlgParameters().toString(); // PBES2 names it there
+                            // PBES2 has the name of the cipher in its parameters.
+                            : info.getAlgParameters().toString();
             Cipher cipher = Cipher.getInstance(scheme);
             cipher.init(
                     Cipher.DECRYPT_MODE,

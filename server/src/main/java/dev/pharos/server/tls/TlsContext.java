@@ -14,17 +14,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * TLS contexts made from one version of the certificate files.
+ * The TLS contexts that were created from one version of the certificate files.
  *
- * @param server for accepted connections
- * @param client for connections that this node makes, with the same certificate
+ * @param server the context for incoming connections
+ * @param client the context for outgoing connections, which uses the same certificate
  */
 record TlsContext(SslContext server, SslContext client, Credentials credentials) {
     /**
-     * Reads the files.
+     * Reads the files and creates the contexts.
      *
      * @param protocol the protocol that is negotiated by ALPN, such as {@code h2}
-     * @throws IOException with one line that names the setting and what is wrong
+     * @throws IOException with a one-line message that names the setting and the problem
      */
     static TlsContext load(TlsSettings settings, String protocol) throws IOException {
         Credentials credentials = settings.files().load();
@@ -51,14 +51,15 @@ record TlsContext(SslContext server, SslContext client, Credentials credentials)
                     with(settings, SslContextBuilder.forClient())
                             .keyManager(credentials.key(), chain)
                             .trustManager(anchors)
-                            // Nodes are listed by addresses that certificates rarely contain.
+                            // Do not verify host names. Certificates rarely contain the addresses
+                            // in the node list.
                             .endpointIdentificationAlgorithm(null)
                             .build();
             return new TlsContext(server, client, credentials);
         } catch (IOException | IllegalArgumentException e) {
             throw settings.files()
                     .certificate()
-                    .refused("TLS cannot be set up with it: " + e.getMessage());
+                    .refused("TLS cannot be set up with this certificate: " + e.getMessage());
         }
     }
 

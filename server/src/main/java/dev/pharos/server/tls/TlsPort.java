@@ -18,12 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * TLS of a listening port, and of connections that the node makes with the same certificate.
+ * Provides TLS for a listening port, and for outgoing connections that use the same certificate.
  *
- * <p>Thread: any.
+ * <p>The class is thread-safe.
  */
 public final class TlsPort implements AutoCloseable {
-    /** Name of the handler that encrypts a connection; a plain connection has none. */
+    /**
+     * The name of the handler that encrypts a connection. A plain connection has no such handler.
+     */
     public static final String HANDLER = "tls";
 
     private static final Logger LOG = LoggerFactory.getLogger(TlsPort.class);
@@ -32,10 +34,13 @@ public final class TlsPort implements AutoCloseable {
     private final boolean isPlainAllowed;
     private final boolean trustsOwnChainOnly;
 
-    /** Runs the signatures of handshakes, which would delay the other connections of a thread. */
+    /**
+     * Runs the expensive steps of handshakes, which would otherwise delay the other connections on
+     * an event loop.
+     */
     private final Executor tasks;
 
-    /** Protocol inside of TLS, as clients negotiate it by ALPN. */
+    /** The application protocol inside TLS, which is negotiated by ALPN. */
     public enum Protocol {
         HTTP("http/1.1"),
         GRPC("h2"),
@@ -56,11 +61,11 @@ public final class TlsPort implements AutoCloseable {
     }
 
     /**
-     * Reads the certificate, and then watches its files. Blocks for a moment.
+     * Reads the certificate, and starts watching its files. Blocks while it reads them.
      *
-     * @param findings receives a warning before the certificate expires, and when a new one cannot
-     *     be used
-     * @throws IOException with one line that names the setting, the file and what is wrong
+     * @param findings receives a finding before the certificate expires, and when a new certificate
+     *     cannot be used
+     * @throws IOException with a one-line message that names the setting, the file and the problem
      */
     public static TlsPort open(
             NodeRuntime runtime, TlsSettings settings, Protocol protocol, Findings findings)
@@ -74,13 +79,13 @@ public final class TlsPort implements AutoCloseable {
     /**
      * Checks that a node could start with these files.
      *
-     * @throws IOException as {@link #open}
+     * @throws IOException in the same cases as {@link #open}
      */
     public static void check(TlsSettings settings) throws IOException {
         TlsContext.load(settings, Protocol.HTTP.name);
     }
 
-    /** Prepares an accepted connection, before its first byte is read. */
+    /** Adds the TLS handlers to an incoming connection. Call this before the first byte is read. */
     public void accept(Channel channel) {
         SslContext context = certificates.context().server();
         if (isPlainAllowed) {
@@ -91,9 +96,9 @@ public final class TlsPort implements AutoCloseable {
     }
 
     /**
-     * Encrypts a connection that this node makes.
+     * Adds TLS to an outgoing connection.
      *
-     * @param plain runs when the other end does not speak TLS, and plain connections are allowed
+     * @param plain runs if the other end does not support TLS and plain connections are allowed
      */
     public void connect(Channel channel, Runnable plain) {
         SslHandler handler = certificates.context().client().newHandler(channel.alloc(), tasks);
@@ -111,23 +116,22 @@ public final class TlsPort implements AutoCloseable {
     }
 
     /**
-     * Sends the end of an encrypted connection's output. Without it, clients would suspect that the
-     * answer was cut.
+     * Sends the TLS close notification. Without it, clients would treat the response as truncated.
      */
     public static ChannelFuture endOutput(Channel channel) {
         return ((SslHandler) channel.pipeline().get(HANDLER)).closeOutbound();
     }
 
     /**
-     * Returns a phrase that says why a connection has failed, if TLS is the reason; else the
-     * message of the cause.
+     * Returns a short description of why a connection failed. TLS errors get a special text, and
+     * other errors keep their own message.
      */
     public static String describe(Throwable cause) {
         Throwable reason = cause.getCause() instanceof SSLException inner ? inner : cause;
         return reason instanceof NotSslRecordException
-                ? "it does not speak TLS"
+                ? "the other side does not use TLS"
                 : reason instanceof SSLException
-                        ? "no agreement on TLS: " + reason.getMessage()
+                        ? "the TLS handshake failed: " + reason.getMessage()
                         : String.valueOf(reason.getMessage());
     }
 
@@ -136,7 +140,10 @@ public final class TlsPort implements AutoCloseable {
         certificates.close();
     }
 
-    /** Returns whether the other end has answered the offer of TLS in plain text, or hung up. */
+    /**
+     * Returns whether the other end answered the TLS handshake in plain text, or closed the
+     * connection.
+     */
     private static boolean isWithoutTls(Throwable cause) {
         return cause instanceof NotSslRecordException
                 || !(cause instanceof SSLException)
@@ -164,22 +171,26 @@ public final class TlsPort implements AutoCloseable {
         return handler;
     }
 
-    /** Nacos 3 accepts any certificate while no trusted ones are set, so its users expect that. */
+    /**
+     * Describes why a handshake was refused. If no trusted certificates are configured, it adds a
+     * hint, because users of Nacos 3 expect that any client certificate is then accepted.
+     */
     private String reason(Throwable refusal) {
         String message = String.valueOf(refusal.getMessage());
-        // A Java client sends none if no trusted one has signed its own.
+        // A Java client sends no certificate if its certificate is not signed by an authority that
+        // the server trusts.
         boolean isOfClientCertificate =
                 refusal.getCause() instanceof CertificateException
                         || message.contains("Empty client certificate chain");
         return trustsOwnChainOnly && isOfClientCertificate
                 ? message
                         + "; no trusted certificates are set (trustCollectionCertFile,"
-                        + " server.ssl.trust-certificate), so only those that this node's own chain"
-                        + " has signed are accepted"
+                        + " server.ssl.trust-certificate), so this node accepts only client"
+                        + " certificates that are signed by its own certificate chain"
                 : message;
     }
 
-    /** Decides by the first bytes of a connection whether it is encrypted. */
+    /** Detects from the first bytes of a connection whether it uses TLS. */
     private final class PlainOrTls extends OptionalSslHandler {
         PlainOrTls(SslContext context) {
             super(context);

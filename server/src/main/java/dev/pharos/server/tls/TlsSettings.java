@@ -6,13 +6,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * TLS of one port.
+ * The TLS settings of one port.
  *
- * @param trust whose certificates are accepted; absent: those that the node's own chain has signed
- * @param clients whether clients present a certificate
- * @param operator accepted from a client beside those that {@code trust} has signed
- * @param isPlainAllowed whether clients without TLS may use the port too
- * @param algorithms allowed protocols and ciphers
+ * @param trust the trusted certificates, or empty to trust only this node's own certificate chain
+ * @param clients whether clients have to present a certificate
+ * @param operator the certificate of the command line, which is trusted in addition to {@code
+ *     trust}
+ * @param isPlainAllowed whether clients may also use the port without TLS
+ * @param algorithms the allowed protocols and ciphers
  */
 public record TlsSettings(
         CertificateFiles files,
@@ -28,12 +29,14 @@ public record TlsSettings(
         NEED
     }
 
-    /** Allowed protocol versions and cipher suites; empty for those that the JDK allows. */
+    /**
+     * The allowed protocol versions and cipher suites. An empty list selects the JDK's defaults.
+     */
     public record Algorithms(List<String> protocols, List<String> ciphers) {
         public static final Algorithms STANDARD = new Algorithms(List.of(), List.of());
     }
 
-    /** Returns the same with the certificate of the command line. */
+    /** Returns a copy of these settings with the given certificate for the command line. */
     public TlsSettings with(Optional<X509Certificate> other) {
         return new TlsSettings(files, trust, clients, other, isPlainAllowed, algorithms);
     }

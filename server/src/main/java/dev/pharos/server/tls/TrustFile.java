@@ -9,15 +9,16 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * File with the certificates whose owners and signees are trusted: PEM, or a key store.
+ * A PEM file or key store with trusted certificates. Certificates that are signed by them are
+ * trusted too.
  *
- * @param password of the key store; empty for none
+ * @param password the password of the key store, or an empty string if it has none
  */
 public record TrustFile(NamedFile file, String password) {
     /**
      * Reads the file.
      *
-     * @throws IOException with one line that names the setting, the file and what is wrong
+     * @throws IOException with a one-line message that names the setting, the file and the problem
      */
     public List<X509Certificate> load() throws IOException {
         byte[] content = file.read();

@@ -9,8 +9,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Holds back writes until the client has sent something. A gRPC server writes first, but before the
- * first bytes of the client it is not known whether the connection is encrypted.
+ * Delays writes until the client has sent its first bytes. A gRPC server normally writes first, but
+ * only the client's first bytes show whether the connection uses TLS.
  */
 final class WriteGate extends ChannelDuplexHandler {
     private final Deque<Write> waiting = new ArrayDeque<>();
@@ -22,7 +22,7 @@ final class WriteGate extends ChannelDuplexHandler {
         waiting.add(new Write(message, promise));
     }
 
-    /** Does nothing: {@link #channelRead} flushes. */
+    /** Does nothing, because {@link #channelRead} flushes the delayed writes. */
     @Override
     public void flush(ChannelHandlerContext context) {}
 

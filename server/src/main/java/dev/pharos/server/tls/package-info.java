@@ -1,8 +1,8 @@
 /**
- * TLS for listening ports and for connections between nodes: certificate files, their replacement
- * while the node runs, and the handlers that let TLS and plain text share a port.
+ * TLS for listening ports and for connections between nodes. This package reads certificate files,
+ * reloads them while the node runs, and lets TLS and plain text share a port.
  *
- * <p>Uses Netty with the provider of the JDK. A node without TLS loads no class of this package.
+ * <p>It uses Netty with the JDK's TLS provider. A node without TLS loads no class of this package.
  */
 @NullMarked
 package dev.pharos.server.tls;

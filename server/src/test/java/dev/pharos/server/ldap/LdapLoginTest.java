@@ -111,7 +111,7 @@ final class LdapLoginTest {
         slapd.replace(ADMINS, "member", dn);
         assertThat(login(node, "ann", "pw").body()).contains("\"globalAdmin\":true");
         assertThat(ask(admin, "DELETE", "/v3/auth/role?role=ROLE_ADMIN&username=nacos", "").body())
-                .contains("the last administrator that needs no directory");
+                .contains("the last administrator with a local account");
         assertThat(node.status("GET", "/v1/cs/configs?dataId=a&group=g&username=ann&password=pw"))
                 .isEqualTo(200);
         assertThat(node.status("GET", "/v1/cs/configs?dataId=a&group=g&username=ann&password=no"))
@@ -201,7 +201,7 @@ final class LdapLoginTest {
                 }
                 await().atMost(Duration.ofMinutes(1))
                         .until(() -> logins.stream().filter(Future::isDone).count() == 6);
-                assertThat(login(node, "fay", "pw").body()).contains("logins at the directory");
+                assertThat(login(node, "fay", "pw").body()).contains("queue of directory logins");
                 assertThat(accountOf(node, "program")).isEqualTo("program");
                 assertThat(ask(token, "GET", "/v3/console/ops/rights", "").statusCode())
                         .isEqualTo(200);

@@ -50,7 +50,7 @@ final class SyntaxCheckTest {
                 .startsWith("is not valid YAML at line 2, column 3");
         assertThat(problem("yaml", "a:\n\tb: 2")).contains("line 2, column 1");
         assertThat(problem("yaml", "a:\n  b: 1\n  b: 2"))
-                .endsWith("line 3, column 3: the key b is there twice");
+                .endsWith("line 3, column 3: the key b appears twice");
         assertThat(problem("yaml", "limit:\t9")).contains("line 1, column 7", "tab");
         assertThat(problem("yaml", "a:\n- on: push")).contains("line 2, column 3", "quote");
         assertThat(problem("yaml", "a: 1\nb: !!int x")).contains("line 2, column 4");
@@ -59,7 +59,7 @@ final class SyntaxCheckTest {
         assertThat(problem("yaml", "a: 1\nb: \u0001")).contains("line 2, column 4", "U+0001");
         assertThat(problem("json", "{\n  \"a\": 1,\n}")).contains("JSON at line 3, column 1");
         assertThat(problem("json", "[] {}"))
-                .endsWith("line 1, column 4: more text follows the value");
+                .endsWith("line 1, column 4: unexpected text after the end of the JSON value");
         assertThat(problem("json", "{\"a\": [")).doesNotContain("Source", "REDACTED");
         assertThat(problem("json", "[NaN]")).doesNotContain("Feature");
         assertThat(problem("xml", "<a>\n<b></a>")).contains("XML at line 2, column 6");

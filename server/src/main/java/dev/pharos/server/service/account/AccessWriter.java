@@ -22,9 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Appends changes of accounts and entries of the audit trail to the log.
+ * Appends account changes and audit entries to the log.
  *
- * <p>Fails: as {@link CommandWriter}. Thread: any; never blocks.
+ * <p>Errors are reported in the same way as in {@link CommandWriter}. The class is thread-safe and
+ * never blocks.
  */
 public final class AccessWriter implements AuditTrail {
     private static final Logger LOG = LoggerFactory.getLogger(AccessWriter.class);
@@ -41,14 +42,16 @@ public final class AccessWriter implements AuditTrail {
         this.gate = gate;
     }
 
-    /** Returns why there can be no accounts yet; empty if there can. */
+    /**
+     * Returns the reason why the cluster cannot store accounts yet, or empty if it can store them.
+     */
     public Optional<Fault> refusal() {
         return gate.refusal(FeatureLevel.ACCOUNTS);
     }
 
     /**
-     * Returns whether the cluster is being upgraded from a release without accounts. Until then all
-     * stays as it was there, and nobody has to log in.
+     * Returns whether the cluster is being upgraded from a release without accounts. Nobody has to
+     * log in until the upgrade is complete.
      */
     public boolean isUpgrading() {
         return gate.awaitsUpgrade(FeatureLevel.ACCOUNTS);
@@ -58,7 +61,10 @@ public final class AccessWriter implements AuditTrail {
         return commands.append(caller, command).thenAccept(_ -> {});
     }
 
-    /** Writes nothing while an upgrade is not complete; the log file has all changes anyway. */
+    /**
+     * Appends an audit entry. During an upgrade from a release without accounts, the entry is
+     * skipped, and the change appears only in the log file.
+     */
     @Override
     public CompletionStage<Void> record(Caller caller, String change) {
         if (refusal().isPresent()) {
@@ -69,7 +75,7 @@ public final class AccessWriter implements AuditTrail {
                 .exceptionally(
                         failure -> {
                             LOG.warn(
-                                    "not in the audit trail: {} reason={}",
+                                    "cannot record a change in the audit trail: {} reason={}",
                                     change,
                                     failure.toString());
                             return null;

@@ -18,29 +18,36 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Smallest part of the accounts that changes alone. Accounts are a map of them; the value is the
- * hash of a password, and empty for the others.
+ * The smallest part of the accounts that can change on its own: a login, a role membership or a
+ * permission.
+ *
+ * <p>The accounts are represented as a map from items to strings. The value is the password hash
+ * for a login, and empty for all other items.
  */
 sealed interface AccountItem {
     /**
-     * A user; the value is the hash of the password. It is empty for a user of a directory, so that
-     * the placeholder of Nacos reaches no node of an earlier release, which would accept it.
+     * A user, whose value in the map is the password hash.
+     *
+     * <p>For a directory user the value is empty. Nacos stores a placeholder password for such
+     * users, and a node of an earlier release would accept that password if it were copied.
      */
     record Login(String user) implements AccountItem {}
 
     record Membership(String user, String role) implements AccountItem {}
 
-    /** A permission, in its portable spelling. */
+    /** A permission, in the form that {@link Permission#portable} returns. */
     record Right(Permission permission) implements AccountItem {}
 
     /**
-     * Change that one side lacks.
+     * A change that was made either in the cluster or in the database, and must be copied to the
+     * other side.
      *
-     * @param value absent if the item was removed
-     * @param isOfTables whether it was made in the tables of the database, and not in the cluster
+     * @param value the new value, or empty if the item was removed
+     * @param isOfTables true if the change was made in the database, false if it was made in the
+     *     cluster
      */
     record Change(AccountItem item, Optional<String> value, boolean isOfTables) {
-        /** Returns the place in an order in which no change needs a later one. */
+        /** Returns a sort key that puts each change after the changes that it depends on. */
         int rank() {
             int rank =
                     switch (item) {
@@ -92,7 +99,7 @@ sealed interface AccountItem {
         return items;
     }
 
-    /** Returns accounts with these items; memberships of unknown users are left out. */
+    /** Builds accounts from these items. Role memberships of unknown users are left out. */
     static AccessView toView(Map<AccountItem, String> items) {
         Map<String, List<String>> roles = new HashMap<>();
         AccessView view = AccessView.EMPTY;
@@ -115,8 +122,9 @@ sealed interface AccountItem {
     }
 
     /**
-     * Compares both sides with what was common to them before. If both have changed the same item,
-     * the change of the cluster is valid. No change needs a later one.
+     * Returns the changes that bring the cluster and the database in sync, by comparing each with
+     * their last common state. If both have changed the same item, the cluster wins. Each change in
+     * the list comes after the changes that it depends on.
      */
     static List<Change> changes(
             Map<AccountItem, String> common,

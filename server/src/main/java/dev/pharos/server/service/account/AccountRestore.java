@@ -11,17 +11,15 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Compares the accounts in the tables of a Nacos with the accounts of a backup, and replaces them.
- */
+/** Restores the accounts of a backup into Nacos' database tables. */
 public final class AccountRestore {
     private static final Logger LOG = LoggerFactory.getLogger(AccountRestore.class);
 
     private AccountRestore() {}
 
     /**
-     * Writes the differences, and commits. A backup that was taken without a login has no accounts,
-     * and changes none. Blocks.
+     * Changes the tables so that they match the backup, and commits. A backup that was taken with
+     * login disabled has no accounts, so it changes nothing. Blocks the caller.
      */
     public static void write(NacosAccounts.Exchange tables, AccessView backup) throws IOException {
         Optional<NacosAccounts.Accounts> found = tables.read();
@@ -34,17 +32,21 @@ public final class AccountRestore {
         for (AccountItem.Change change : AccountItem.changes(there, wanted, there)) {
             AccessCommand command = change.command(backup, 0);
             LOG.warn(
-                    "restore, in the database: {}{}",
+                    "the restore changes an account in the database: {}{}",
                     command.change(),
-                    tables.write(command).map(reason -> " is refused: " + reason).orElse(""));
+                    tables.write(command)
+                            .map(reason -> "; the database rejected the change: " + reason)
+                            .orElse(""));
         }
         tables.commit();
     }
 
     /**
-     * Counts the users, passwords, roles and permissions of a backup that the tables do not have.
-     * It returns 0 for tables that nobody has used: they have no users, or only users with the
-     * default password of Nacos. Blocks.
+     * Counts the users, passwords, roles and permissions that are in the backup but not in the
+     * tables. Blocks the caller.
+     *
+     * <p>Returns 0 if the tables are unused, which means that they have no users, or only users
+     * with Nacos' default password.
      */
     public static long countRevived(NacosAccounts.Exchange tables, AccessView backup)
             throws IOException {
@@ -66,7 +68,10 @@ public final class AccountRestore {
                 .count();
     }
 
-    /** Returns the accounts of a backup for which there are tables. */
+    /**
+     * Returns the account items of a backup. Permissions are left out if the database has no table
+     * for them.
+     */
     private static Map<AccountItem, String> storable(
             AccessView backup, NacosAccounts.Accounts tables) {
         return AccountItem.of(

@@ -30,10 +30,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Users, roles and permissions. All but the own password is for administrators.
+ * Manages users, roles and permissions. Users may change their own password and read their own
+ * rights. Everything else requires an administrator.
  *
- * <p>Fails: every stage with {@code FaultException}, and what is only read, thrown. Thread: any;
- * never blocks.
+ * <p>Errors are reported as a {@code FaultException}, which is either thrown or fails the returned
+ * stage. The class is thread-safe, and methods do not block unless they say so.
  */
 public final class AccountService {
     private static final Logger LOG = LoggerFactory.getLogger(AccountService.class);
@@ -43,7 +44,7 @@ public final class AccountService {
     private static final int PASSWORD_MAX = 1024;
     private static final int RANDOM_LENGTH = 20;
 
-    /** Without characters that look alike. */
+    /** The characters of random passwords. Characters that look alike are left out. */
     private static final String ALPHABET =
             "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
 
@@ -53,7 +54,7 @@ public final class AccountService {
     private final LoginService logins;
     private volatile boolean isAwaitingNacosAccounts;
 
-    /** Role of a user. */
+    /** The assignment of a role to a user. */
     public record Membership(String role, String user) {}
 
     public AccountService(
@@ -67,22 +68,25 @@ public final class AccountService {
         this.logins = logins;
     }
 
-    /** Refuses to create the first administrator while those of a database may be missing here. */
+    /**
+     * Sets whether the accounts in Nacos' database still have to be imported. Until they are
+     * imported, the first administrator cannot be created.
+     */
     public void awaitNacosAccounts(boolean waits) {
         isAwaitingNacosAccounts = waits;
     }
 
-    /** Returns whether accounts of a database may still be missing here. */
+    /** Returns whether the accounts in Nacos' database still have to be imported. */
     public boolean awaitsNacosAccounts() {
         return isAwaitingNacosAccounts;
     }
 
-    /** Returns whether there can be no accounts yet, as a member runs an earlier release. */
+    /** Returns whether accounts are unavailable because a member still runs an earlier release. */
     public boolean awaitsUpgrade() {
         return writer.isUpgrading();
     }
 
-    /** Returns whether there has been an administrator. */
+    /** Returns whether the cluster has ever had an administrator. */
     public boolean isClaimed() {
         return accounts.view().isClaimed();
     }
@@ -93,30 +97,33 @@ public final class AccountService {
     }
 
     /**
-     * Creates the first administrator; anybody may, but only once in the life of a cluster.
+     * Creates the first administrator. Anybody may call this, but it succeeds only once in the life
+     * of a cluster.
      *
-     * @param password a random one if empty
-     * @return the password
+     * @param password the password, or an empty string to generate a random password
+     * @return the password that was set
      */
     public CompletionStage<String> createFirstAdmin(Caller caller, String password) {
         if (isClaimed()) {
             return OutcomeStages.refused(
                     new Fault.FailedPrecondition(
-                            "administrator", User.FIRST_ADMIN, "there has been one already"));
+                            "administrator",
+                            User.FIRST_ADMIN,
+                            "the first administrator has already been created"));
         }
         if (isAwaitingNacosAccounts) {
             return OutcomeStages.refused(
                     new Fault.Unavailable(
-                            "the accounts in the database are not read yet",
-                            "try again as soon as the database answers"));
+                            "the accounts in the database have not been read yet",
+                            "try again when the database is reachable"));
         }
         if (!awaitsFirstAdmin()) {
             return OutcomeStages.refused(
                     new Fault.FailedPrecondition(
                             "administrator",
                             User.FIRST_ADMIN,
-                            "a user has this name already (`pharos user add NAME --admin`, on the"
-                                    + " machine of a node)"));
+                            "a user with this name already exists; to create an administrator, run"
+                                    + " `pharos user add NAME --admin` on the machine of a node"));
         }
         Optional<Fault> refusal = writer.refusal();
         if (refusal.isPresent()) {
@@ -127,16 +134,19 @@ public final class AccountService {
                 .thenApply(
                         _ -> {
                             LOG.info(
-                                    "created the first administrator: user={} (if nobody knows the"
-                                            + " password: pharos user reset {}, on the machine of a"
-                                            + " node)",
+                                    "created the first administrator: user={} (to set a new"
+                                            + " password, run `pharos user reset {}` on the machine"
+                                            + " of a node)",
                                     User.FIRST_ADMIN,
                                     User.FIRST_ADMIN);
                             return chosen;
                         });
     }
 
-    /** Returns whether the first administrator has this password. Blocks for a moment. */
+    /**
+     * Returns whether the first administrator has this password. Blocks while the password is
+     * hashed.
+     */
     public boolean isPasswordOfFirstAdmin(String password) {
         return accounts.view()
                 .users()
@@ -146,14 +156,13 @@ public final class AccountService {
     }
 
     /**
-     * Returns whether nobody has logged in yet, so that operators may not know the password of the
-     * first administrator.
+     * Returns whether nobody has logged in yet. In that case, operators may not know the password
+     * of the first administrator.
      */
     public boolean isUnused() {
         return writer.refusal().isEmpty() && !logins.hasSigned();
     }
 
-    /** Returns a password that nobody can guess. */
     public static String randomPassword() {
         SecureRandom random = new SecureRandom();
         StringBuilder password = new StringBuilder();
@@ -171,8 +180,8 @@ public final class AccountService {
                     new Fault.FailedPrecondition(
                             "user",
                             name,
-                            "names with LDAP_ are for users of the directory, whose first"
-                                    + " login creates them"));
+                            "names with LDAP_ are for users of the directory; their accounts are"
+                                    + " created at their first login"));
         }
         if (accounts.view().users().get(name).isPresent()) {
             return OutcomeStages.refused(
@@ -181,7 +190,10 @@ public final class AccountService {
         return appendWithHash(caller, name, password, CreateUser::new);
     }
 
-    /** Changes a password; users may change their own. Tokens of the old one become invalid. */
+    /**
+     * Changes a user's password, which invalidates the user's existing tokens. Users may change
+     * their own password.
+     */
     public CompletionStage<Void> changePassword(Caller caller, String name, String password) {
         if (!caller.user().equals(name)) {
             access.requireAdmin(caller, "users");
@@ -189,11 +201,14 @@ public final class AccountService {
         if (DirectoryAccounts.owns(name)) {
             return OutcomeStages.refused(
                     new Fault.FailedPrecondition(
-                            "user", name, "its password is kept in the directory"));
+                            "user",
+                            name,
+                            "its password is kept in the directory; change it on the LDAP server"));
         }
         Optional<User> user = accounts.view().users().get(name);
         if (user.isEmpty()) {
-            // Operators get a login, also if no node could create the first administrator.
+            // If the first administrator was never created, an operator creates it by setting its
+            // password.
             return name.equals(User.FIRST_ADMIN)
                             && caller.user().equals(Caller.OPERATOR)
                             && !isClaimed()
@@ -210,8 +225,10 @@ public final class AccountService {
     }
 
     /**
-     * Removes a user; an absent one is no fault. Only the owner of the data folder can remove
-     * administrators, but not the last one.
+     * Removes a user. Succeeds if the user does not exist.
+     *
+     * <p>Only an operator with access to the data folder can remove an administrator. The last
+     * administrator cannot be removed.
      */
     public CompletionStage<Void> removeUser(Caller caller, String name) {
         access.requireAdmin(caller, "users");
@@ -226,7 +243,10 @@ public final class AccountService {
         return ready.thenCompose(_ -> append(caller, (by, at) -> new RemoveUser(name, by, at)));
     }
 
-    /** Gives a role to a user. Only the owner of the data folder can make administrators. */
+    /**
+     * Grants a role to a user. Only an operator with access to the data folder can grant the
+     * administrator role.
+     */
     public CompletionStage<Void> grantRole(Caller caller, String role, String user) {
         access.requireAdmin(caller, "roles");
         checkName("role", role);
@@ -235,8 +255,8 @@ public final class AccountService {
                     new Fault.FailedPrecondition(
                             "role",
                             role,
-                            "it cannot be granted here (pharos user add --admin, on the machine"
-                                    + " of a node)"));
+                            "it cannot be granted through this API; run `pharos user add --admin`"
+                                    + " on the machine of a node"));
         }
         if (logins.isAssignedByGroups(role, user)) {
             return OutcomeStages.refused(
@@ -247,8 +267,10 @@ public final class AccountService {
     }
 
     /**
-     * Takes a role from a user; an absent one is no fault. The last administrator keeps it, and so
-     * does the last local one.
+     * Revokes a role from a user. Succeeds if the user does not have the role.
+     *
+     * <p>The administrator role cannot be revoked from the last administrator, or from the last
+     * administrator with a local account.
      */
     public CompletionStage<Void> revokeRole(Caller caller, String role, String user) {
         if (role.equals(User.ADMIN_ROLE) && leavesOnlyDirectoryAdmins(user)) {
@@ -257,8 +279,8 @@ public final class AccountService {
                     new Fault.FailedPrecondition(
                             "user",
                             user,
-                            "it is the last administrator that needs no directory (make"
-                                    + " another one first)"));
+                            "it is the last administrator with a local account; create another"
+                                    + " local administrator first"));
         }
         return revokeRole(caller, role, Optional.of(user));
     }
@@ -277,9 +299,11 @@ public final class AccountService {
     }
 
     /**
-     * Takes a role from all users, with its permissions; an absent one is no fault.
+     * Revokes a role from all users and removes its permissions. Succeeds if the role does not
+     * exist.
      *
-     * @param isAdminRoleAllowed whether this may leave the cluster without an administrator
+     * @param isAdminRoleAllowed whether the administrator role may be removed, which leaves the
+     *     cluster without an administrator
      */
     public CompletionStage<Void> removeRole(
             Caller caller, String role, boolean isAdminRoleAllowed) {
@@ -287,7 +311,10 @@ public final class AccountService {
             access.requireAdmin(caller, "roles");
             return OutcomeStages.refused(
                     new Fault.FailedPrecondition(
-                            "role", role, "it can only be taken from single users"));
+                            "role",
+                            role,
+                            "it cannot be removed from all users at once; revoke it from each user"
+                                    + " separately"));
         }
         return revokeRole(caller, role, Optional.empty());
     }
@@ -303,7 +330,10 @@ public final class AccountService {
         return append(caller, (by, at) -> new GrantPermission(permission, by, at));
     }
 
-    /** Removes a permission in all its spellings; an absent one is no fault. */
+    /**
+     * Removes a permission, including all equivalent ways of writing it. Succeeds if the permission
+     * does not exist.
+     */
     public CompletionStage<Void> revoke(Caller caller, Permission permission) {
         CompletionStage<Void> revoked = revokeAsWritten(caller, permission);
         for (Permission other : permission.spellings()) {
@@ -318,7 +348,7 @@ public final class AccountService {
         return append(caller, (by, at) -> new RevokePermission(permission, by, at));
     }
 
-    /** Returns all users by name. */
+    /** Returns all users, sorted by name. */
     public List<User> users(Caller caller) {
         access.requireAdmin(caller, "users");
         return view().users().values();
@@ -335,16 +365,16 @@ public final class AccountService {
                 .toList();
     }
 
-    /** Returns all permissions, by role. */
+    /** Returns all permissions, sorted by role. */
     public List<Permission> permissions(Caller caller) {
         access.requireAdmin(caller, "permissions");
         return view().permissions().values();
     }
 
     /**
-     * Rights of a user.
+     * The rights of a user.
      *
-     * @param permissions of all roles of the user
+     * @param permissions the permissions of all roles that the user has
      */
     public record Rights(String user, boolean isAdmin, List<Permission> permissions) {}
 
@@ -362,7 +392,7 @@ public final class AccountService {
         return accounts.view();
     }
 
-    /** {@code command} gets the author and the time. */
+    /** Builds a command from the author and the current time, and appends it. */
     private CompletionStage<Void> append(
             Caller caller, BiFunction<Author, Long, AccessCommand> command) {
         return writer.append(caller, command.apply(AccessWriter.author(caller), writer.millis()));
@@ -386,7 +416,7 @@ public final class AccountService {
         return logins.hash(password);
     }
 
-    /** Returns whether a user or a role can have this name. */
+    /** Returns whether this is a valid name for a user or a role. */
     public static boolean isName(String name) {
         return !name.isBlank()
                 && !Caller.BUILT_IN.contains(name)
@@ -396,7 +426,7 @@ public final class AccountService {
     private static void checkName(String field, String name) {
         check(field, name, NAME_MAX);
         if (Caller.BUILT_IN.contains(name)) {
-            throw FaultException.invalid(field, name, "another name");
+            throw FaultException.invalid(field, name, "a name that is not reserved");
         }
     }
 

@@ -34,22 +34,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the accounts of this cluster equal to those in the database of a Nacos, which can use it at
- * the same time, or again afterwards.
+ * Keeps the accounts of this cluster in sync with the accounts in Nacos' database. This lets Nacos
+ * use the database at the same time, or after a rollback.
  *
- * <p>Each node remembers what was common to both sides, and so knows which of them has changed. It
- * makes the same change on the other side, unless another node was faster. Thread: one at a time.
+ * <p>Each node remembers the last state in which the cluster and the database agreed, so it can
+ * tell which side has changed. It copies each change to the other side, unless another node has
+ * already done so. Comparisons run one at a time.
  */
 public final class AccountSync {
     private static final Logger LOG = LoggerFactory.getLogger(AccountSync.class);
 
-    /** Interval at which changes of the cluster are looked for, and failures repeated. */
+    /**
+     * The interval for checking whether the cluster's accounts have changed, and for retrying after
+     * a failure.
+     */
     private static final Duration TICK = Duration.ofSeconds(1);
 
-    /** Ticks after which changes of the tables are looked for. */
+    /** The number of ticks between two checks for changes in the database. */
     private static final int INTERVAL_TICKS = 10;
 
-    /** Ticks after which a removal is confirmed: a dump empties tables for a moment. */
+    /**
+     * The number of ticks to wait before missing rows count as removed. Loading a database dump
+     * empties the tables for a moment.
+     */
     private static final int CONFIRMATION_TICKS = 5;
 
     private static final Pattern HASH = Pattern.compile("\\$2[aby]\\$\\d\\d\\$[./0-9A-Za-z]{53}");
@@ -61,23 +68,27 @@ public final class AccountSync {
 
     private final DefaultPasswords defaultPasswords;
 
-    /** Reasons that the log has already. */
+    /** The messages that have already been logged, so that each is logged only once. */
     private final Set<String> logged = new HashSet<>();
 
     private boolean isFirst = true;
     private boolean isWaiting;
     private int ticksSinceComparison;
 
-    /** Last entry of the audit trail whose change the tables have got. */
+    /** The number of the last audit entry whose change has been copied to the database. */
     private long comparedEntry = Long.MAX_VALUE;
 
-    /** Items that were common to both sides, and were not in the tables at the last comparison. */
+    /**
+     * The items that used to be on both sides, but were missing from the database at the last
+     * comparison.
+     */
     private Set<AccountItem> missing = Set.of();
 
     /**
-     * Accounts of this cluster.
+     * Gives access to the accounts of this cluster.
      *
-     * @param barrier completes once this node has applied all that was committed before
+     * @param barrier returns a stage that completes when this node has applied all commands that
+     *     were committed before the call
      */
     public record Cluster(
             SubjectMachine<?, AccessView> accounts,
@@ -94,7 +105,7 @@ public final class AccountSync {
         this.defaultPasswords = new DefaultPasswords(cluster.logins(), findings);
     }
 
-    /** Starts. {@code done} runs on another thread once both sides have been compared. */
+    /** Starts the periodic sync. {@code done} runs on another thread after the first comparison. */
     public void start(Runnable done) {
         new RepeatingTimer().startNow(runtime, TICK, () -> run(done));
     }
@@ -110,12 +121,13 @@ public final class AccountSync {
                 }
             }
             isWaiting = false;
-        } catch (IOException | RuntimeException e) { // no content of the tables may end the node
+            // invalid rows in the database must not stop the node
+        } catch (IOException | RuntimeException e) {
             missing = Set.of();
             if (!isWaiting) {
                 isWaiting = true;
                 LOG.info(
-                        "accounts are compared with the database later: {}",
+                        "cannot sync the accounts with the database, will retry: {}",
                         StageFailures.cause(e).getMessage());
             }
         }
@@ -140,7 +152,10 @@ public final class AccountSync {
         }
     }
 
-    /** Returns whether both sides were compared; not if another node does it now. */
+    /**
+     * Compares the cluster with the database and copies the changes. Returns false if another node
+     * is doing so right now.
+     */
     private boolean compare() throws IOException {
         cluster.writer()
                 .refusal()
@@ -148,7 +163,8 @@ public final class AccountSync {
                         fault -> {
                             throw new FaultException(fault);
                         });
-        if (isFirst) { // a node that waits for its cluster must not keep a restore from the tables
+        // Wait for the cluster before locking the tables. Otherwise the lock could block a restore.
+        if (isFirst) {
             cluster.barrier().get().toCompletableFuture().join();
         }
         Optional<NacosAccounts.Exchange> opened = nacosAccounts.open();
@@ -157,7 +173,8 @@ public final class AccountSync {
         }
         try (NacosAccounts.Exchange tables = opened.get()) {
             Optional<NacosAccounts.Accounts> found = tables.read();
-            // After it was read, so that this node knows all that others have written there.
+            // Catch up after reading the tables, so that this node knows every change that other
+            // nodes have written to them.
             cluster.barrier().get().toCompletableFuture().join();
             long entry = view().lastEntry();
             if (found.isEmpty()) {
@@ -174,8 +191,9 @@ public final class AccountSync {
     }
 
     /**
-     * Returns whether the tables lack nothing, or the same as at the last comparison. Until then
-     * neither side is changed: rows that are written into a table would make its dump fail.
+     * Returns whether it is safe to sync. That is the case if no rows are missing from the
+     * database, or if the same rows were missing at the last comparison. Otherwise a dump may be
+     * loading, and writing rows into its tables would make it fail.
      */
     private boolean isSettled(NacosAccounts.Accounts found) throws IOException {
         Set<AccountItem> now = new HashSet<>(items(nacosAccounts.common()).keySet());
@@ -186,7 +204,8 @@ public final class AccountSync {
     }
 
     /**
-     * No first administrator is created if a user has its name, whose password it would replace.
+     * Reports a finding if the cluster has no administrator and cannot create the first one. This
+     * happens when an ordinary user already has the first administrator's name.
      */
     private void reportAdmin() {
         AccessView view = view();
@@ -208,7 +227,7 @@ public final class AccountSync {
         Map<AccountItem, String> common = items(former);
         if (found.users().isEmpty()
                 || (hasAdmin(former.users().values()) && !hasAdmin(found.users()))) {
-            common.clear(); // tables that were emptied remove no accounts
+            common.clear(); // if the tables were emptied, keep the accounts of the cluster
         }
         Map<AccountItem, String> here = items(view);
         Map<AccountItem, String> there = AccountItem.of(found.users(), found.permissions());
@@ -233,7 +252,7 @@ public final class AccountSync {
         }
         if (made > 0) {
             LOG.info(
-                    "accounts: {} changes exchanged with the database, which has {} users",
+                    "accounts: synced {} changes with the database, which has {} users",
                     made,
                     found.users().size());
         }
@@ -255,7 +274,10 @@ public final class AccountSync {
         };
     }
 
-    /** Returns users who stay on each side as they are. */
+    /**
+     * Returns the users that are not synced. They remain unchanged both in the cluster and in the
+     * database.
+     */
     private Set<String> excluded(
             List<User> found, Map<AccountItem, String> common, AccessView view) {
         Set<String> excluded = new HashSet<>();
@@ -278,7 +300,8 @@ public final class AccountSync {
                 logOnce(
                         "the user \""
                                 + user.name()
-                                + "\" has another password in the database; both stay as they are");
+                                + "\" has different passwords in the cluster and in the database,"
+                                + " so this user is not synced");
                 excluded.add(user.name());
             }
         }
@@ -293,13 +316,13 @@ public final class AccountSync {
             logOnce(
                     "the user \""
                             + user.name()
-                            + "\" of the database is not taken over (expected: another name, and"
-                            + " a password hash of bcrypt)");
+                            + "\" in the database is not imported (expected: a valid user name and"
+                            + " a bcrypt password hash)");
         }
         return isValid;
     }
 
-    /** Makes a change of the tables in the cluster. Returns whether it was possible. */
+    /** Applies a change from the database to the cluster. Returns whether it succeeded. */
     private boolean adopt(Change change) {
         boolean isTooEarly =
                 change.value().isPresent()
@@ -329,7 +352,8 @@ public final class AccountSync {
     }
 
     private boolean append(AccessCommand command) {
-        String refused = "not taken over from the database: " + command.change();
+        String refused =
+                "the cluster rejected an account change from the database: " + command.change();
         if (logged.contains(refused)) {
             return false;
         }
@@ -347,12 +371,19 @@ public final class AccountSync {
         }
     }
 
-    /** Makes a change of the cluster in the tables. Returns whether they accept it. */
+    /**
+     * Writes a change from the cluster to the database. Returns whether the database accepted it.
+     */
     private boolean write(NacosAccounts.Exchange tables, Change change) throws IOException {
         AccessCommand command = command(change);
         Optional<String> refusal = tables.write(command);
         refusal.ifPresent(
-                reason -> logOnce("not in the database: " + command.change() + ": " + reason));
+                reason ->
+                        logOnce(
+                                "the database rejected an account change: "
+                                        + command.change()
+                                        + ": "
+                                        + reason));
         return refusal.isEmpty();
     }
 

@@ -16,30 +16,38 @@ import java.util.PriorityQueue;
 import java.util.stream.Stream;
 
 /**
- * Shows who has changed what, and when: configurations from their history, and all else from the
- * audit trail. Both are the same on all nodes.
+ * Shows who changed what, and when. Changes of configurations come from the configuration history,
+ * and all other changes come from the audit trail. Both sources are the same on all nodes.
  *
- * <p>Limit: the last {@value #SHOWN_MAX} changes. Thread: any; takes a moment.
+ * <p>At most the last {@value #SHOWN_MAX} changes are shown. The class is thread-safe. Each call
+ * scans both sources, so it can be slow.
  */
 public record AuditService(
         SubjectMachine<?, AccessView> accounts, ConfigStateMachine configs, AccessControl access) {
     private static final int SHOWN_MAX = 5_000;
 
-    /** A database keeps whole seconds, so the numbers in the ids order changes of the same time. */
+    /**
+     * Orders changes by time, and then by the number in their id. The number is needed because the
+     * database stores times only in whole seconds.
+     */
     private static final Comparator<Change> BY_TIME =
             Comparator.comparingLong(Change::atMillis)
                     .thenComparingInt(one -> one.id().length())
                     .thenComparing(Change::id);
 
-    /** A change, in words. {@code id} is the number of its audit entry, or of its history row. */
+    /**
+     * A change with its author and a description. {@code id} holds the number of the audit entry or
+     * of the history row.
+     */
     public record Change(String id, long atMillis, Author author, String change) {}
 
     /**
-     * Selection of changes, in upper or lower case; empty texts select all.
+     * Selects changes, ignoring case. An empty field matches all changes.
      *
-     * @param user part of the name or address of the author
-     * @param text part of the words of the change
-     * @param subject {@code configs}, or {@code others} for all else
+     * @param user a part of the author's name or address
+     * @param text a part of the description of the change
+     * @param subject {@code configs} for changes of configurations, or {@code others} for all other
+     *     changes
      */
     public record Filter(String user, String text, String subject) {
         public static final Filter ALL = new Filter("", "", "");
@@ -55,13 +63,17 @@ public record AuditService(
         }
     }
 
-    /** Returns the last changes, newest first. Fails: {@code Denied}, thrown. */
+    /**
+     * Returns the latest changes, newest first. Throws a {@code Denied} fault unless the caller is
+     * an administrator.
+     */
     public List<Change> changes(Caller caller) {
         return changes(caller, Filter.ALL);
     }
 
     /**
-     * Returns the last changes that a filter selects, newest first. Fails: {@code Denied}, thrown.
+     * Returns the latest changes that match a filter, newest first. Throws a {@code Denied} fault
+     * unless the caller is an administrator.
      */
     public List<Change> changes(Caller caller, Filter filter) {
         access.requireAdmin(caller, "the audit trail");

@@ -19,10 +19,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Administrators in the tables who still have the password that Nacos gave them before 2.4. They
- * are not taken over, and their rows stay as they are until somebody chooses another password.
+ * Detects administrators in the database who still have the default password of Nacos before 2.4.
+ * These users are not imported, and their rows remain unchanged until somebody sets another
+ * password.
  *
- * <p>Thread: one at a time; blocks.
+ * <p>The class is not thread-safe, and its methods may block.
  */
 final class DefaultPasswords {
     static final String WELL_KNOWN = "nacos";
@@ -30,7 +31,7 @@ final class DefaultPasswords {
     private final LoginService logins;
     private final Findings findings;
 
-    /** Whether a hash is that of the well-known password. */
+    /** Caches for each hash whether it matches the default password. */
     private final Map<String, Boolean> hashes = new HashMap<>();
 
     private Set<String> reported = Set.of();
@@ -40,7 +41,7 @@ final class DefaultPasswords {
         this.findings = findings;
     }
 
-    /** Returns whether anybody could log in as this administrator. */
+    /** Returns whether this user is an administrator with the default password. */
     boolean isOpen(User user) {
         return user.isAdmin()
                 && hashes.computeIfAbsent(
@@ -49,8 +50,8 @@ final class DefaultPasswords {
     }
 
     /**
-     * Returns whether an operator or administrator has chosen a password for a user, after an entry
-     * of the audit trail. The password that a start makes up is nobody's choice.
+     * Returns whether an operator or an administrator has set the user's password after the audit
+     * entry {@code sinceEntry}. A random password that a node generated at startup does not count.
      */
     static boolean isReplaced(String user, AccessView view, long sinceEntry) {
         boolean isAdmin = view.users().get(user).filter(User::isAdmin).isPresent();
@@ -72,7 +73,9 @@ final class DefaultPasswords {
         return entry.change().equals(command.change());
     }
 
-    /** Reports these users, and withdraws the findings of all others. */
+    /**
+     * Reports a finding for each of these users, and withdraws the findings for all other users.
+     */
     void report(List<User> open, AccessView view) {
         Set<String> places = new HashSet<>();
         for (User user : open) {

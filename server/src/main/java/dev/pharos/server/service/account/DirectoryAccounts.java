@@ -22,11 +22,13 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Accounts of the users of a directory. Their names have a prefix, so that none of them is a local
- * account, and no stored password counts for them. Source: Nacos 2.5.1, which stores the hash of
- * {@code nacos} for them, and accepts that password.
+ * Creates and updates the accounts of directory users. Their names have a prefix, which separates
+ * them from local accounts.
  *
- * <p>Thread: any; blocks.
+ * <p>A stored password is never accepted for these accounts. In contrast, Nacos 2.5.1 stores the
+ * hash of {@code nacos} for them, and accepts that password.
+ *
+ * <p>The class is thread-safe. Its methods may block.
  */
 record DirectoryAccounts(
         NodeRuntime runtime,
@@ -39,20 +41,25 @@ record DirectoryAccounts(
             "./ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
     private static final int BCRYPT_LENGTH = 53;
 
-    /** Returns whether an account belongs to a user of a directory. */
+    /** Returns whether an account belongs to a directory user. */
     static boolean owns(String account) {
         return account.startsWith(PREFIX);
     }
 
-    /** Returns whether MySQL, which ignores case, may take an account for one of a directory. */
+    /**
+     * Returns whether a name starts with the prefix of directory users. Case is ignored, because
+     * MySQL ignores it too.
+     */
     static boolean isReserved(String account) {
         return account.regionMatches(true, 0, PREFIX, 0, PREFIX.length());
     }
 
     /**
-     * Returns a text in the form of a hash, of which nobody knows a password. Nodes of earlier
-     * releases and Nacos take it for an ordinary one. It is random, so that the tokens of a removed
-     * account stay invalid when the account is created again.
+     * Returns a random string that looks like a password hash but matches no known password. Nacos
+     * and nodes of earlier releases treat it as an ordinary hash.
+     *
+     * <p>Because it is random, the tokens of a removed account stay invalid when the account is
+     * created again.
      */
     static String unusableHash() {
         StringBuilder hash = new StringBuilder("$2a$10$");
@@ -63,10 +70,10 @@ record DirectoryAccounts(
     }
 
     /**
-     * Returns the account of a person, which is created if need be, and has the roles of the
-     * person's groups.
+     * Returns the account of a person. Creates the account if necessary, and updates its roles to
+     * match the person's groups.
      *
-     * @param typed the name by which the directory has found the person
+     * @param typed the name with which the directory found the person
      * @param preferred the name for a new account, without the prefix
      */
     User update(Person person, String typed, String preferred) {
@@ -90,9 +97,11 @@ record DirectoryAccounts(
     }
 
     /**
-     * Returns the same account for all spellings, or a person could approve the own change request.
-     * Nacos has named accounts as they were typed, so an existing one is preferred, with its roles.
-     * Only the directory knows whether two spellings are one person.
+     * Returns the account name of a person. All spellings of the person's name lead to the same
+     * account. Otherwise authors could approve their own change requests under a second spelling.
+     *
+     * <p>Nacos named accounts exactly as they were typed, so an existing account is preferred,
+     * which keeps its roles. The directory decides whether two spellings mean the same person.
      */
     private String accountOf(Person person, String typed, String preferred) {
         Stream<String> existing =
@@ -109,17 +118,25 @@ record DirectoryAccounts(
                         .orElse(typed);
     }
 
-    /** In the tables of MySQL, the two would share their row. */
+    /**
+     * Refuses a name that differs only in case from the name of a local account. In MySQL, both
+     * accounts would share one row.
+     */
     private void requireNoLocalTwin(String name) {
         for (User user : accounts.view().users().values()) {
             if (!owns(user.name()) && user.name().equalsIgnoreCase(name)) {
                 throw FaultException.failedPrecondition(
-                        "user", name, "the local account " + user.name() + " has its name");
+                        "user",
+                        name,
+                        "the local account " + user.name() + " has the same name, ignoring case");
             }
         }
     }
 
-    /** A refusal does not matter if a login at another node has just made the same change. */
+    /**
+     * Appends a command unless its change has already been made. A refusal is ignored if a login at
+     * another node has just made the same change.
+     */
     private void ensure(BooleanSupplier isDone, AccessCommand command) {
         if (isDone.getAsBoolean()) {
             return;

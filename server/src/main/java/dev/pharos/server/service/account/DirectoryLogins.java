@@ -25,11 +25,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /**
- * Checks passwords at a directory. Shares no lock and no queue with local logins, so that a
- * directory that hangs delays none of them.
+ * Checks passwords against a directory. It shares no lock or queue with local logins, so a
+ * directory that hangs does not delay them.
  *
- * <p>Limit: {@value #WAITING_MAX} logins at a time; further ones fail as {@code Busy}. Thread: any;
- * never blocks.
+ * <p>At most {@value #WAITING_MAX} logins can be in progress. Further logins fail with {@code
+ * Busy}. The class is thread-safe and never blocks the caller.
  */
 final class DirectoryLogins {
     private static final int WAITING_MAX = 64;
@@ -46,11 +46,14 @@ final class DirectoryLogins {
     private final RecentPasswords passwords = new RecentPasswords();
     private final Semaphore room = new Semaphore(WAITING_MAX);
 
-    /** One of them is held while the directory is asked, so that guesses are counted in turn. */
+    /**
+     * Striped locks, chosen by address and user name. A login holds its lock while it queries the
+     * directory, so that parallel guesses cannot bypass the delay after failed logins.
+     */
     private final List<Lock> turns =
             Stream.<Lock>generate(ReentrantLock::new).limit(TURNS).toList();
 
-    /** Last successful login, by the name as it was typed. */
+    /** The last successful login for each user name, as it was typed. */
     private final Map<String, Accepted> accepted = new ConcurrentHashMap<>();
 
     private record Accepted(String account, long steadyMillis) {}
@@ -69,12 +72,12 @@ final class DirectoryLogins {
         this.failedLogins = new FailedLogins(runtime);
     }
 
-    /** Returns whether the groups of the directory decide who of its users has this role. */
+    /** Returns whether directory users get this role through their groups. */
     boolean assigns(String role) {
         return directory.roles().contains(role);
     }
 
-    /** Returns a name in lower case, if the settings ask for that. */
+    /** Converts a name to lower case, unless the settings say that case is kept. */
     String spelling(String name) {
         return keepsCase ? name : name.toLowerCase(Locale.ROOT);
     }
@@ -90,11 +93,14 @@ final class DirectoryLogins {
                 .filter(user -> passwords.isKnown(user.name(), user.passwordHash(), password));
     }
 
-    /** Returns the user if the password is right. The name may have the prefix of its account. */
+    /**
+     * Returns the user if the password is correct. The name may include the prefix of directory
+     * accounts.
+     */
     CompletionStage<User> check(String ip, String name, String password) {
         if (!room.tryAcquire()) {
             return OutcomeStages.refused(
-                    new Fault.Busy("the queue of logins at the directory", WAITING_MAX));
+                    new Fault.Busy("the queue of directory logins", WAITING_MAX));
         }
         return LoginService.onTask(
                 runtime,
@@ -108,7 +114,8 @@ final class DirectoryLogins {
     }
 
     private User askInTurn(String ip, String typed, String password) {
-        accounts.requireCaughtUp(); // else the name may be that of a local account
+        // a node with stale accounts could mistake a local user for a directory user
+        accounts.requireCaughtUp();
         int start = DirectoryAccounts.owns(typed) ? DirectoryAccounts.PREFIX.length() : 0;
         String name = spelling(typed.substring(start));
         String folded = name.toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT);
@@ -143,7 +150,7 @@ final class DirectoryLogins {
             Thread.currentThread().interrupt();
         }
         throw FaultException.unavailable(
-                "the LDAP directory cannot be used (an earlier login still waits for it)",
+                "the LDAP directory cannot be used (it has not answered an earlier login yet)",
                 "try again later, or use a local account");
     }
 

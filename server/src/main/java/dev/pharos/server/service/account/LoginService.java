@@ -38,11 +38,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs users in and recognizes them by their tokens. A token is valid on all nodes, until it
- * expires, the user is removed or the password is changed.
+ * Logs users in and recognizes them by their tokens. A token is valid on all nodes until it
+ * expires, the user is removed, or the password is changed.
  *
- * <p>Fails: {@code Unauthenticated}. Limit: {@value #VERIFIED_MAX} tokens are remembered, so that
- * most requests cost no signature. Thread: any; never blocks.
+ * <p>Up to {@value #VERIFIED_MAX} verified tokens are cached, so that most requests need no
+ * signature check. Invalid credentials fail with {@code Unauthenticated}. The class is thread-safe
+ * and never blocks.
  */
 public final class LoginService {
     static final Fault WRONG_PASSWORD = new Fault.Unauthenticated("unknown user or wrong password");
@@ -51,10 +52,15 @@ public final class LoginService {
     private static final int MARK_BYTES = 9;
     private static final int TURNS = 256;
 
-    /** Clocks of nodes may differ. */
+    /**
+     * How long a token is still accepted after it expires, because the clocks of nodes may differ.
+     */
     private static final long SKEW_MILLIS = 30_000;
 
-    /** Hash of no password, so that an unknown user takes as long as a wrong password. */
+    /**
+     * A dummy hash that is checked for unknown users, so that their logins take as long as logins
+     * with a wrong password.
+     */
     private static final String NO_HASH =
             "$2a$10$7EqJtq98hPqEX7fNZaFWoOhi4BxNNUFnDZ.8hcqTeLMbUJ3OZgXSm";
 
@@ -66,7 +72,10 @@ public final class LoginService {
     private final FailedLogins failedLogins;
     private final RecentPasswords passwords = new RecentPasswords();
 
-    /** One of them is held while a password is compared, by address and user. */
+    /**
+     * Striped locks, chosen by address and user name. A login holds its lock while its password is
+     * checked.
+     */
     private final List<Lock> turns =
             Stream.<Lock>generate(ReentrantLock::new).limit(TURNS).toList();
 
@@ -75,17 +84,17 @@ public final class LoginService {
     private volatile Optional<DirectoryLogins> directory = Optional.empty();
 
     /**
-     * Settings of tokens.
+     * The settings for tokens.
      *
-     * @param key the key that signs tokens; absent: the cluster generates one
-     * @param life time until a token expires
+     * @param key the key that signs tokens, or empty to let the cluster generate a key
+     * @param life the time until a token expires
      */
     public record Settings(Optional<TokenKey> key, Duration life) {}
 
-    /** Successful login. */
+    /** The result of a successful login. */
     public record Session(String user, String token, long seconds, boolean isAdmin) {}
 
-    /** Token that was found valid, with the hash of the password it was issued for. */
+    /** A verified token, with the password hash that the user had when the token was issued. */
     private record Verified(String user, String passwordHash, long expiresMillis) {}
 
     private record KeyedSigner(String key, TokenSigner signer) {}
@@ -103,15 +112,17 @@ public final class LoginService {
     }
 
     /**
-     * Lets the users of a directory log in, beside the local accounts.
+     * Lets the users of a directory log in, in addition to local users.
      *
-     * @param keepsCase false: names count in lower case
+     * @param keepsCase false if user names are converted to lower case
      */
     public void useDirectory(Directory source, boolean keepsCase) {
         directory = Optional.of(new DirectoryLogins(runtime, accounts, writer, source, keepsCase));
     }
 
-    /** Returns whether the groups of a directory decide if an account has a role. */
+    /**
+     * Returns whether this is a directory user who can get this role only through directory groups.
+     */
     boolean isAssignedByGroups(String role, String user) {
         return DirectoryAccounts.owns(user)
                 && directory.filter(one -> one.assigns(role)).isPresent();
@@ -123,7 +134,7 @@ public final class LoginService {
                 .thenCompose(found -> signer().thenApply(keyed -> session(keyed, found)));
     }
 
-    /** Returns the user if the password is right, without a token. */
+    /** Checks a password and returns the user, without issuing a token. */
     public CompletionStage<User> check(String ip, String name, String password) {
         return directory
                 .filter(_ -> local(name).isEmpty())
@@ -132,7 +143,10 @@ public final class LoginService {
                 .orElseGet(() -> checkNow(ip, name, password));
     }
 
-    /** The password for a local account never goes to the directory, even if it is wrong. */
+    /**
+     * Checks a password against the local account or the directory. A password for a local account
+     * is never sent to the directory, even if it is wrong.
+     */
     private CompletionStage<User> checkNow(String ip, String name, String password) {
         if (directory.isEmpty() || local(name).isPresent()) {
             return checkLocal(ip, name, password);
@@ -143,7 +157,10 @@ public final class LoginService {
                 : directory.get().check(ip, name, password);
     }
 
-    /** Leaves out accounts of a directory: what is stored as their password is a placeholder. */
+    /**
+     * Returns the local account with this name. Directory accounts are ignored, because their
+     * stored password is only a placeholder.
+     */
     private Optional<User> local(String name) {
         return DirectoryAccounts.owns(name) ? Optional.empty() : accounts.view().users().get(name);
     }
@@ -159,12 +176,18 @@ public final class LoginService {
                 : onTask(runtime, () -> compareInTurn(ip, name, password));
     }
 
-    /** Returns the user if this password was right a moment ago, which takes no hash. */
+    /**
+     * Returns the user if this password was accepted recently. This avoids computing the slow hash
+     * again.
+     */
     private Optional<User> recent(String name, String password) {
         return local(name).filter(one -> passwords.isKnown(name, one.passwordHash(), password));
     }
 
-    /** Counts guesses that arrive at the same time, which would else all be compared at once. */
+    /**
+     * Checks one password at a time for each address and user. Otherwise parallel guesses would
+     * bypass the delay after failed logins.
+     */
     private User compareInTurn(String ip, String name, String password) {
         Lock turn = turns.get(Math.floorMod(Objects.hash(ip, name), turns.size()));
         turn.lock();
@@ -193,7 +216,7 @@ public final class LoginService {
         return user.get();
     }
 
-    /** Returns whether a user has this password already. */
+    /** Returns whether this is the user's current password. */
     CompletionStage<Boolean> isSame(String password, User user) {
         return onTask(runtime, () -> hasher.matches(password, user.passwordHash()));
     }
@@ -210,7 +233,8 @@ public final class LoginService {
                         () -> {
                             try {
                                 result.complete(work.get());
-                            } catch (RuntimeException e) { // a task that throws ends the node
+                                // an uncaught exception in a task would stop the node
+                            } catch (RuntimeException e) {
                                 result.completeExceptionally(e);
                             }
                         });
@@ -227,17 +251,23 @@ public final class LoginService {
         return new Session(user.name(), keyed.signer().sign(claims), seconds, user.isAdmin());
     }
 
-    /** Returns whether there is an administrator of this name. */
+    /** Returns whether an administrator with this name exists. */
     public boolean isAdmin(String name) {
         return accounts.view().users().get(name).filter(User::isAdmin).isPresent();
     }
 
-    /** Returns whether tokens may have been issued: with a configured key that is unknown. */
+    /**
+     * Returns whether tokens may have been issued, which is the case once a signing key exists.
+     * With a configured key, this is always true.
+     */
     boolean hasSigned() {
         return currentSigner(accounts.view()).isPresent();
     }
 
-    /** Returns the name of the user to whom a token belongs. Fails: thrown. */
+    /**
+     * Returns the name of the user to whom a token belongs. Throws an {@code Unauthenticated} fault
+     * if the token is not valid.
+     */
     public String userOf(String token) {
         AccessView view = accounts.view();
         Verified known = verified.get(token);
@@ -278,13 +308,19 @@ public final class LoginService {
         return new Verified(claims.user(), hash, claims.expiresSeconds() * 1000);
     }
 
-    /** Fails otherwise while this node may lack the account. */
+    /**
+     * Creates the error for an invalid token. If this node has not caught up, it throws a different
+     * error instead, because the account may only be missing on this node.
+     */
     private FaultException invalid(String reason) {
         accounts.requireCaughtUp();
         return new FaultException(new Fault.Unauthenticated(reason));
     }
 
-    /** Returns the signer with the configured key, or that of the cluster, which is made once. */
+    /**
+     * Returns the token signer. It uses the configured key, or else the cluster's key, which is
+     * generated on first use.
+     */
     private CompletionStage<KeyedSigner> signer() {
         Optional<KeyedSigner> current = currentSigner(accounts.view());
         if (current.isPresent()) {
@@ -326,13 +362,16 @@ public final class LoginService {
         return Optional.of(now);
     }
 
-    /** Returns a text that changes with the password and does not tell it. */
+    /**
+     * Returns a short digest that changes whenever the password changes, but does not reveal the
+     * password.
+     */
     private static String mark(String passwordHash) {
         try {
             byte[] digest =
                     MessageDigest.getInstance("SHA-256").digest(passwordHash.getBytes(UTF_8));
             return Base64.getUrlEncoder().encodeToString(Arrays.copyOf(digest, MARK_BYTES));
-        } catch (NoSuchAlgorithmException impossible) { // every JDK has it
+        } catch (NoSuchAlgorithmException impossible) { // every JDK supports SHA-256
             throw new IllegalStateException(impossible);
         }
     }

@@ -3,12 +3,14 @@ package dev.pharos.server.service.agent;
 import dev.pharos.server.service.versioned.Versions;
 
 /**
- * Agent with the list of its versions.
+ * An agent with the list of its versions.
  *
- * @param summary the latest card; the index keeps only its basic members
+ * @param summary the latest card, of which the index stores only the basic fields
  */
 public record Agent(AgentCard summary, Versions<Version> versions) {
-    /** Version in the list of its agent, with times as in {@code 2026-01-31T12:00:00Z}. */
+    /**
+     * An entry in an agent's list of versions. Times have the form {@code 2026-01-31T12:00:00Z}.
+     */
     public record Version(String number, String created, String updated)
             implements Versions.Entry {}
 
@@ -21,7 +23,10 @@ public record Agent(AgentCard summary, Versions<Version> versions) {
         return summary.name();
     }
 
-    /** Returns the agent with a version added, or replaced if it has one with this number. */
+    /**
+     * Returns a copy of this agent with a version added. An existing version with the same number
+     * is replaced.
+     */
     Agent with(AgentCard card, boolean isLatest, String now) {
         String created = versions.find(card.version()).map(Version::created).orElse(now);
         Versions<Version> all = versions.with(new Version(card.version(), created, now), isLatest);

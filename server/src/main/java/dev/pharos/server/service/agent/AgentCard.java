@@ -3,14 +3,17 @@ package dev.pharos.server.service.agent;
 /**
  * One version of an agent.
  *
- * @param json the card, with all members that its publisher sent
+ * @param json the card as JSON, with all fields that its publisher sent
  */
 public record AgentCard(String name, String version, Registration registration, String json) {
-    /** Where the addresses that clients get come from. */
+    /** The source of the agent's addresses that are returned to clients. */
     public enum Registration {
-        /** The card itself. */
+        /** Clients get the addresses that are written in the card. */
         URL,
-        /** The registered endpoints, as long as there are any. */
+        /**
+         * Clients get the registered endpoints. If there are none, they get the addresses in the
+         * card.
+         */
         SERVICE
     }
 

@@ -9,12 +9,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Address at which a client offers an agent.
+ * An address at which a client offers an agent.
  *
- * @param properties those of {@link #PROPERTIES} that it has
+ * @param properties the endpoint's properties, whose names are listed in {@link #PROPERTIES}
  */
 public record AgentEndpoint(String address, int port, Map<String, String> properties) {
-    /** Names on the wire, which are also parts of the keys in the metadata of an instance. */
+    /**
+     * The property names in the client protocol. They are also part of the metadata keys of the
+     * instance that stores an endpoint.
+     */
     public static final List<String> PROPERTIES =
             List.of(
                     "transport",
@@ -37,8 +40,9 @@ public record AgentEndpoint(String address, int port, Map<String, String> proper
     }
 
     /**
-     * Returns the instances for some endpoints. Those that share an address, as several transports
-     * do, get clusters of their own, since a cluster has one instance for each address.
+     * Converts endpoints to instances. Endpoints with the same address, such as several transports
+     * on one port, are put into different clusters, because a cluster can have only one instance
+     * for each address.
      */
     static List<Instance> instances(ServiceName service, List<AgentEndpoint> endpoints) {
         Map<String, Integer> counts = new HashMap<>();
@@ -63,13 +67,16 @@ public record AgentEndpoint(String address, int port, Map<String, String> proper
         return "__nacos.agent.endpoint." + property + "__";
     }
 
-    /** Returns a property; {@code fallback} if it is absent or blank. */
+    /** Returns a property, or {@code fallback} if the property is missing or blank. */
     public String property(String name, String fallback) {
         String value = properties.getOrDefault(name, "");
         return value.isBlank() ? fallback : value;
     }
 
-    /** Source: Nacos 3.1.1, except that an IPv6 address gets its brackets. */
+    /**
+     * Returns the URL of the endpoint. Nacos 3.1.1 builds the same URL, except that it puts no
+     * brackets around an IPv6 address.
+     */
     public String url() {
         String scheme = property("protocol", "http");
         if (scheme.equalsIgnoreCase("http")) {

@@ -3,16 +3,16 @@ package dev.pharos.server.service.agent;
 import java.util.Optional;
 
 /**
- * Converts agents to and from the JSON of the configurations that they are stored in. Thread: any;
- * never blocks.
+ * Converts agents to and from the JSON that is stored in their configurations. Implementations are
+ * thread-safe and never block.
  */
 public interface AgentFormat {
-    /** Reads an index; empty if the text is none. */
+    /** Parses the index of an agent. Returns empty if the text is not a valid index. */
     Optional<Agent> agent(String text);
 
     String text(Agent agent);
 
-    /** Reads a card; empty if the text is none. */
+    /** Parses a card. Returns empty if the text is not a valid card. */
     Optional<AgentCard> card(String text);
 
     String text(AgentCard card);

@@ -13,28 +13,32 @@ import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 
 /**
- * Name of an agent, and the names of its configurations and services.
+ * The name of an agent. It derives the names of the agent's configurations and services in the same
+ * way as Nacos 3.1 and 3.2.
  *
- * <p>Fails: {@code Invalid}, thrown. Source: Nacos 3.1 and 3.2.
+ * <p>An invalid name or version throws an {@code Invalid} fault.
  */
 public record AgentName(Namespace namespace, String name) {
     static final String INDEXES = "agent";
     private static final String CARDS = "agent-version";
 
-    /** Marks an encoded name. */
+    /** The prefix that marks a name as encoded. */
     private static final String PREFIX = "____:";
 
-    /** Length of the column for a data id. */
+    /** The length of the database column for data ids. */
     private static final int DATA_ID_MAX = 255;
 
-    /** Has no colon, so that {@code NAME::VERSION} can be read in one way only. */
+    /**
+     * The allowed form of a version. Colons are forbidden, so that {@code NAME::VERSION} is
+     * unambiguous.
+     */
     private static final Pattern VERSION = Pattern.compile("[A-Za-z0-9._-]+");
 
     public AgentName {
         if (name.isBlank()) {
             throw FaultException.invalid("agentName", "", "a value");
         }
-        // Nacos takes such a name for encoded, and so for that of another agent.
+        // Nacos would treat such a name as the encoded name of another agent.
         if (name.startsWith(PREFIX)) {
             throw FaultException.invalid(
                     "agentName", name, "a name that does not begin with " + PREFIX);
@@ -45,19 +49,28 @@ public record AgentName(Namespace namespace, String name) {
         return new ConfigKey(namespace, INDEXES, encoded(Character::isLetter));
     }
 
-    /** Another agent may have the same key: {@code a-b} in version 1, and {@code a} in b-1. */
+    /**
+     * Returns the key of the configuration that stores a card. Keys can collide: agent {@code a-b}
+     * with version {@code 1} has the same key as agent {@code a} with version {@code b-1}.
+     */
     ConfigKey card(String version) {
         return new ConfigKey(namespace, CARDS, index().dataId() + "-" + version);
     }
 
-    /** Encodes ideographs too, which names of services cannot have. */
+    /**
+     * Returns the service that holds the endpoints of a version. Ideographs in the name are encoded
+     * too, because service names cannot contain them.
+     */
     ServiceName service(String version) {
         requireFit(version);
         String id = encoded(c -> Character.isLetter(c) && AllowedCharacters.NARROW.allows(c));
         return new ServiceName(namespace, VersionEndpoints.AGENT_GROUP, id + "::" + version);
     }
 
-    /** Returns whether a version can be published and have endpoints. Nacos stores others too. */
+    /**
+     * Returns whether a version can be published and can have endpoints. Nacos may have stored
+     * versions that fail this check.
+     */
     boolean fits(String version) {
         return fault(version).isEmpty();
     }
@@ -70,17 +83,22 @@ public record AgentName(Namespace namespace, String name) {
         if (!VERSION.matcher(version).matches()) {
             return Optional.of(
                     new Fault.Invalid(
-                            "version", version, "A to Z, a to z, digits, '-', '_' and '.'"));
+                            "version", version, "only A to Z, a to z, digits, '-', '_' and '.'"));
         }
         int length = card(version).dataId().length();
         return length <= DATA_ID_MAX
                 ? Optional.empty()
                 : Optional.of(
                         new Fault.TooLarge(
-                                "encoded name and version of the agent", length, DATA_ID_MAX));
+                                "length of the agent's encoded name and version",
+                                length,
+                                DATA_ID_MAX));
     }
 
-    /** No two names get the same text: digits are encoded too, so a code may have any length. */
+    /**
+     * Encodes each disallowed character of the name as an underscore and its decimal code. Digits
+     * are encoded too, so different names never get the same result.
+     */
     private String encoded(IntPredicate isKept) {
         StringBuilder id = new StringBuilder();
         for (int i = 0; i < name.length(); i++) {

@@ -22,20 +22,23 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Registry of A2A agents. A configuration counts only for the agent that its content names, since
- * keys of cards can collide, and since the groups may have other configurations.
+ * The registry of A2A agents, which are stored as configurations.
  *
- * <p>Fails: every stage with {@code FaultException}; methods that return none throw it. Thread:
- * any; never blocks.
+ * <p>A configuration belongs to an agent only if its content names that agent. This is checked
+ * because the keys of cards can collide, and because the same groups may contain unrelated
+ * configurations.
+ *
+ * <p>Errors are reported as a {@code FaultException}, which fails the returned stage or is thrown
+ * by methods without a stage. The class is thread-safe and never blocks.
  */
 public record AgentService(VersionStore store, VersionEndpoints endpoints, AgentFormat format) {
     private static final List<String> INDEX_TAGS = List.of("nacos.internal.config=agent");
     private static final List<String> CARD_TAGS = List.of("nacos.internal.config=agent-version");
 
     /**
-     * Version as clients see it.
+     * A version of an agent, as it is returned to clients.
      *
-     * @param endpoints those that replace the addresses of the card
+     * @param endpoints the registered endpoints, which replace the addresses in the card
      */
     public record Detail(AgentCard card, boolean isLatest, List<AgentEndpoint> endpoints) {}
 
@@ -47,17 +50,16 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
                 .toList();
     }
 
-    /** Fails: {@code NotFound}. */
+    /** Returns an agent. Fails with {@code NotFound} if it does not exist. */
     public Agent agent(Caller caller, AgentName name) {
         return agent(store.read(caller, name.index()), name).orElseThrow(() -> missing(name));
     }
 
     /**
-     * Returns a version; the latest if none is named.
+     * Returns a version of an agent, or the latest version if {@code version} is empty. Fails with
+     * {@code NotFound} if the agent or the version does not exist.
      *
-     * <p>Fails: {@code NotFound}.
-     *
-     * @param registration absent: that of the card
+     * @param registration the source of the addresses, or empty to use the card's own setting
      */
     public Detail detail(
             Caller caller,
@@ -82,9 +84,8 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
     }
 
     /**
-     * Creates an agent with its first version.
-     *
-     * <p>Fails: {@code FailedPrecondition} if it exists.
+     * Creates an agent with its first version. Fails with {@code FailedPrecondition} if the agent
+     * already exists.
      */
     public CompletionStage<Void> create(Caller caller, Namespace namespace, AgentCard card) {
         AgentName name = new AgentName(namespace, card.name());
@@ -93,13 +94,15 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
                 name,
                 index -> {
                     if (agent(index, name).isPresent()) {
-                        throw refusal(name, "it exists; update it instead");
+                        throw refusal(name, "it already exists; update it instead");
                     }
                     return publication(caller, index, card, true);
                 });
     }
 
-    /** Adds a version, and its agent if that is new. A version that exists stays as it is. */
+    /**
+     * Adds a version, and creates the agent if necessary. An existing version is left unchanged.
+     */
     public CompletionStage<Void> release(
             Caller caller, Namespace namespace, AgentCard card, boolean isLatest) {
         AgentName name = new AgentName(namespace, card.name());
@@ -116,12 +119,10 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
     }
 
     /**
-     * Changes a version, or adds it.
+     * Changes or adds a version. Fails with {@code NotFound} if the agent does not exist.
      *
-     * <p>Fails: {@code NotFound} if the agent does not exist.
-     *
-     * @param keepsRegistration whether that of the version, or else of the agent, replaces the
-     *     card's
+     * @param keepsRegistration whether to keep the stored registration type and ignore the type in
+     *     {@code card}. A new version then gets the type of the latest version.
      */
     public CompletionStage<Void> update(
             Caller caller,
@@ -150,7 +151,12 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
         name.requireFit(card.version());
         Optional<Agent> known = agent(index, name);
         if (known.isEmpty() && index.config().isPresent()) {
-            throw refusal(name, "the configuration " + index.key() + " is not its index");
+            throw refusal(
+                    name,
+                    "the configuration "
+                            + index.key()
+                            + " already exists and is not the index of this agent; choose another"
+                            + " name");
         }
         Document before = store.read(caller, name.card(card.version()));
         if (before.config().isPresent() && card(before, name).isEmpty()) {
@@ -158,7 +164,8 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
                     name,
                     "the configuration "
                             + before.key()
-                            + " is not its card; choose another name or version");
+                            + " already exists and is not a card of this agent; choose another name"
+                            + " or version");
         }
         Agent now =
                 known.map(agent -> agent.with(card, isLatest, store.now()))
@@ -166,7 +173,10 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
         return List.of(before.put(format.text(card), card.name(), CARD_TAGS), put(index, now));
     }
 
-    /** Removes a version, or all if none is named; no effect if there is none, as in Nacos. */
+    /**
+     * Removes a version, or all versions if {@code version} is empty. As in Nacos, it succeeds if
+     * there is nothing to remove.
+     */
     public CompletionStage<Void> remove(Caller caller, AgentName name, Optional<String> version) {
         return change(
                 caller,
@@ -200,14 +210,20 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
         return edits;
     }
 
-    /** Registers the endpoints of a client in place of its earlier ones, also before the card. */
+    /**
+     * Registers the endpoints of a client, replacing its earlier endpoints. The card does not have
+     * to exist yet.
+     */
     public CompletionStage<Void> register(
             Connection connection, AgentName name, String version, List<AgentEndpoint> offered) {
         ServiceName service = name.service(version);
         return endpoints.register(connection, service, AgentEndpoint.instances(service, offered));
     }
 
-    /** Ends a client's registration for a version; no effect if the endpoint is not registered. */
+    /**
+     * Removes a client's endpoints for a version. Does nothing if the given endpoint is not
+     * registered.
+     */
     public CompletionStage<Void> deregister(
             Connection connection, AgentName name, String version, AgentEndpoint endpoint) {
         return endpoints.deregister(
@@ -217,7 +233,10 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
                         endpoint.address(), endpoint.port(), Instance.DEFAULT_CLUSTER));
     }
 
-    /** {@code plan} gets the current index. */
+    /**
+     * Catches up, passes the agent's current index to {@code plan}, and writes the edits that it
+     * returns.
+     */
     private CompletionStage<Void> change(
             Caller caller, AgentName name, Function<Document, List<ConfigEdit>> plan) {
         return store.catchUp()
@@ -252,7 +271,10 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
         return new FaultException(new Fault.NotFound(Topic.AGENT, name.name()));
     }
 
-    /** Nacos leaves an agent without a latest version when that is removed. */
+    /**
+     * Creates the error for a missing version. The version may be empty, because Nacos marks no
+     * version as latest after the latest version is removed.
+     */
     private static FaultException missing(AgentName name, String version) {
         String shown = version.isEmpty() ? "marked as latest" : version;
         return new FaultException(

@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Capacities of groups and namespaces, and their current usage.
+ * Reads and sets the capacities of groups and namespaces, and reports their current usage.
  *
- * <p>Thread: any; never blocks.
+ * <p>The class is thread-safe and never blocks.
  */
 public record CapacityService(
         NodeRuntime runtime,
@@ -26,13 +26,19 @@ public record CapacityService(
         ConfigWriter writer,
         ConfigStateMachine stateMachine) {
 
-    /** Fails: {@code FaultException}, thrown until this node has caught up. */
+    /**
+     * Returns the capacity of a scope. Throws a {@code FaultException} if this node has not caught
+     * up yet.
+     */
     public Capacity capacity(Capacity.Scope scope) {
         stateMachine.requireCaughtUp();
         return stateMachine.capacity(scope);
     }
 
-    /** Returns the number of configurations; for a group, of those in the public namespace. */
+    /**
+     * Returns the number of configurations in a scope. For a group, only configurations in the
+     * public namespace are counted.
+     */
     public long usage(Capacity.Scope scope) {
         stateMachine.requireCaughtUp();
         return switch (scope.kind()) {
@@ -44,7 +50,10 @@ public record CapacityService(
         };
     }
 
-    /** Sets a capacity. Fails: {@code Invalid} if no group or namespace can have the name. */
+    /**
+     * Sets a capacity. Fails with {@code Invalid} if the scope's name is not a valid group or
+     * namespace name.
+     */
     public CompletionStage<Void> limit(
             Caller caller, Capacity.Scope scope, Capacity.Update update) {
         writer.access().requireAdmin(caller, "capacities");

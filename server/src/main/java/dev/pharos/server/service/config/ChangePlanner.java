@@ -18,35 +18,41 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Turns edits into changes: what each configuration is now, and what it will be.
+ * Turns edits into changes. A change holds the current and the proposed version of a configuration.
  *
- * <p>Fails: throws {@code FaultException}. Thread: any; parses all contents.
+ * <p>Methods throw a {@code FaultException} if an edit is not allowed. The class is thread-safe.
+ * Planning can be slow, because it parses all new contents.
  */
 public record ChangePlanner(ConfigService configs, EditRules rules) {
 
     public static final int CHANGES_MAX = 5_000;
 
-    /** End of the refusal of a content; the console and the command line know it by this. */
+    /**
+     * The end of the error message for a syntax error. The console and the command line recognize
+     * the error by this text.
+     */
     public static final String PARSES_OR_FORCE = "a content that parses, or force";
 
-    /** Versions before and after together; an entry of the replicated log holds little more. */
+    /**
+     * The size limit for all old and new versions together. It is slightly below the size limit of
+     * an entry in the replicated log.
+     */
     private static final long BYTES_MAX = 12 << 20;
 
     /**
-     * Edits that are planned together. A {@link ConfigEdit.Keep} takes its configuration out of the
+     * Edits that are planned together. A {@link ConfigEdit.Keep} removes its configuration from the
      * request.
      *
-     * @param forced selects the configurations whose contents are accepted although they do not
-     *     parse
+     * @param forced selects the configurations whose contents are accepted despite syntax errors
      * @param acceptsBlank whether a text may be blank, as in an import
      */
     public record Edits(
             List<ProposedEdit> all, Predicate<ConfigKey> forced, boolean acceptsBlank) {}
 
     /**
-     * Returns the changes in the order of their keys, without those that would change nothing.
+     * Returns the changes, sorted by key. Edits that would change nothing are left out.
      *
-     * @param earlier changes that the edits are added to, or replace
+     * @param earlier the existing changes of the request, which the edits extend or replace
      */
     public List<ConfigChange> plan(Caller caller, List<ConfigChange> earlier, Edits edits) {
         SortedMap<ConfigKey, ConfigChange> changes = new TreeMap<>();
@@ -60,7 +66,8 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
                             : rules.validator().key(key);
             refuse(invalid.map(fault -> naming(key, fault)));
             if (!seen.add(key)) {
-                throw FaultException.invalid("changes", key + " twice", "each configuration once");
+                throw FaultException.invalid(
+                        "changes", key + " is listed twice", "each configuration only once");
             }
             Optional<Version> now = current(caller, key);
             requireMd5(key, now, edit.expected().map(ConfigCommand.Expected::md5));
@@ -80,12 +87,14 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
         }
         if (bytes > BYTES_MAX) {
             throw FaultException.tooLarge(
-                    "changed configurations in bytes, before and after", bytes, BYTES_MAX);
+                    "changed configurations in bytes, counting old and new versions",
+                    bytes,
+                    BYTES_MAX);
         }
         return List.copyOf(changes.values());
     }
 
-    /** Returns the configurations that are no longer what their changes are based on. */
+    /** Returns the configurations that have been modified since their changes were planned. */
     public List<ConfigKey> outdated(Caller caller, List<ConfigChange> changes) {
         return changes.stream()
                 .filter(change -> !current(caller, change.key()).equals(change.before()))
@@ -93,7 +102,10 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
                 .toList();
     }
 
-    /** A content that stays as it is has no problem, so that its description can be changed. */
+    /**
+     * Returns the syntax error in a new content. An unchanged content is not checked, so that its
+     * description can still be edited.
+     */
     private static Optional<SyntaxProblem> problem(
             ConfigKey key, Optional<Version> before, Optional<Version> after) {
         return after.map(Version::content)
@@ -102,7 +114,8 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
     }
 
     /**
-     * Returns what a change proposes; metadata that it leaves alone is as others have set it since.
+     * Returns the version that a change proposes. If the change does not edit the metadata, the
+     * result has the current metadata, so that edits by other users are kept.
      */
     private static Optional<Version> rebased(ConfigChange change, Optional<Version> now) {
         boolean keepsMetadata =
@@ -127,7 +140,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
         return switch (edit) {
             case ConfigEdit.Patch patch when patch.text().isEmpty() && base.isEmpty() ->
                     throw FaultException.invalid(
-                            "content of " + patch.key(), "", "something to publish");
+                            "content of " + patch.key(), "", "a text to publish");
             case ConfigEdit.Patch patch -> Optional.of(rules.apply(patch, base).over(base));
             case ProposedEdit.Copy copy -> Optional.of(source(caller, copy));
             case ConfigEdit.Remove _ -> Optional.empty();
@@ -150,8 +163,8 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
     }
 
     /**
-     * Adds the name of the configuration to a fault about its content or size, because a request
-     * has many configurations.
+     * Adds the name of the configuration to an error about its content or size, because a request
+     * can contain many configurations.
      */
     private static Fault naming(ConfigKey key, Fault fault) {
         if (fault instanceof Fault.Invalid invalid && invalid.field().equals("content")) {
@@ -186,13 +199,18 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
         }
     }
 
-    /** No diff would show another data key, and clients could no longer decrypt the content. */
+    /**
+     * Refuses to change the data key while the text stays the same. No diff would show that change,
+     * and clients could no longer decrypt the content.
+     */
     private static void requireSameDataKey(
             ConfigKey key, ConfigContent before, ConfigContent after) {
         if (before.md5().equals(after.md5())
                 && !before.encryptedKey().equals(after.encryptedKey())) {
             throw FaultException.invalid(
-                    "encryptedDataKey of " + key, "another one", "a new content with it");
+                    "encryptedDataKey of " + key,
+                    "changed while the content stays the same",
+                    "a new content together with the new key");
         }
     }
 

@@ -19,21 +19,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Turns the changes of a request into edits, and writes them, all or none. It bypasses the
- * protection of namespaces, so the caller must have checked that the request may be published.
+ * Turns the changes of a request into edits, and writes them atomically. It bypasses the protection
+ * of namespaces, so the caller must have checked that the request may be published.
  *
- * <p>Fails: throws {@code FaultException}. Thread: any; blocks.
+ * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe, and its writes block
+ * the caller.
  */
 public record ChangeWriter(ConfigEditor editor) {
 
-    /** Waits until this node has all configurations that were acknowledged before. */
+    /**
+     * Waits until this node has applied all configuration changes that were acknowledged before the
+     * call.
+     */
     public void catchUp() {
         await(editor.writer().barrier());
     }
 
     /**
-     * Publishes changes. It ends the gray releases that have the new contents already, and all gray
-     * releases of removed configurations.
+     * Publishes changes. It also ends the gray releases that already have the new contents, and all
+     * gray releases of removed configurations.
      */
     public void publish(Caller caller, List<ConfigChange> changes, long publication) {
         List<ConfigEdit> edits = new ArrayList<>();
@@ -54,8 +58,8 @@ public record ChangeWriter(ConfigEditor editor) {
     }
 
     /**
-     * Returns the edit for a new version. A publish keeps an absent application and absent tags, so
-     * the edit clears them with empty values.
+     * Returns the edit that publishes a new version. If the new version has no application or no
+     * tags, the edit sets empty values, because absent values would keep the old ones.
      */
     private static ConfigEdit replacement(ConfigChange change, Version after) {
         ConfigMetadata before = change.before().map(Version::metadata).orElse(ConfigMetadata.NONE);
@@ -79,7 +83,10 @@ public record ChangeWriter(ConfigEditor editor) {
                 change.key(), after.content(), metadata, Optional.of(unchanged));
     }
 
-    /** Makes sure that a publication never happens, unless it has. Returns whether it has. */
+    /**
+     * Cancels a publication, so that it can never be applied later. Returns true if it was already
+     * applied and could not be cancelled.
+     */
     public boolean cancel(long publication) {
         try {
             await(
@@ -95,12 +102,15 @@ public record ChangeWriter(ConfigEditor editor) {
         }
     }
 
-    /** Applies what {@link #planRelease} has returned. */
+    /** Applies the edits that {@link #planRelease} has returned. */
     public void release(Caller caller, List<ConfigEdit> planned) {
         await(editor.writeApproved(caller, planned, 0));
     }
 
-    /** Plans to give the new contents to the clients that a rule selects. Removals are left out. */
+    /**
+     * Returns the edits for a gray release of the new contents to the clients that a rule selects.
+     * Removals are left out.
+     */
     public List<ConfigEdit> planRelease(List<ConfigChange> changes, AddressRule rule) {
         List<ConfigEdit> edits = new ArrayList<>();
         for (ConfigChange change : changes) {
@@ -121,14 +131,14 @@ public record ChangeWriter(ConfigEditor editor) {
         }
         if (edits.stream().noneMatch(ConfigEdit.Replace.class::isInstance)) {
             throw FaultException.invalid(
-                    "gray release", "no content changes", "a new or changed content");
+                    "gray release", "no content changes", "at least one new or changed content");
         }
         return edits;
     }
 
     /**
-     * Ends the gray releases that have the new contents of some changes. A gray release that has
-     * ended meanwhile is no error.
+     * Ends the gray releases that have the new contents of these changes. It is not an error if a
+     * gray release has already ended.
      */
     public void stopGray(Caller caller, List<ConfigChange> changes) {
         List<ConfigEdit> edits =
@@ -148,20 +158,23 @@ public record ChangeWriter(ConfigEditor editor) {
         }
     }
 
-    /** Ends one gray release. Fails: {@code NotFound}. */
+    /** Ends one gray release. Fails with {@code NotFound} if it does not exist. */
     public void stopGray(Caller caller, ConfigKey key, String name) {
         await(editor.writeApproved(caller, List.of(new ConfigEdit.StopGray(key, name)), 0));
     }
 
-    /** Returns the gray release by address that has the new content of a change. Never blocks. */
+    /**
+     * Returns the configuration's gray release by address, if it has the new content of this
+     * change. Never blocks.
+     */
     public Optional<GrayRelease> gray(ConfigChange change) {
         Optional<String> md5 = newContent(change).map(ConfigContent::md5);
         return byAddress(change).filter(gray -> md5.equals(Optional.of(gray.content().md5())));
     }
 
     /**
-     * Refuses to replace the gray release of somebody else. A configuration has only one gray
-     * release by address.
+     * Refuses to replace a gray release that has a different content. A configuration can have only
+     * one gray release by address.
      */
     private void requireRoom(ConfigChange change, AddressRule rule) {
         if (byAddress(change).isPresent() && gray(change).isEmpty()) {
@@ -170,8 +183,8 @@ public record ChangeWriter(ConfigEditor editor) {
                             Fault.Topic.REQUEST,
                             "configuration",
                             change.key().toString(),
-                            "it has a gray release with another content; promote or stop that"
-                                    + " first"));
+                            "it has a gray release with another content; promote or stop that gray"
+                                    + " release first"));
         }
         FaultException.throwIfPresent(editor.rules().checkGray(change.key(), rule));
     }
@@ -187,7 +200,7 @@ public record ChangeWriter(ConfigEditor editor) {
     }
 
     /**
-     * Returns the condition that a configuration still has the content which a change is based on.
+     * Returns the condition that a configuration still has the content on which a change is based.
      */
     private static Expected sameContent(ConfigChange change) {
         return change.before()

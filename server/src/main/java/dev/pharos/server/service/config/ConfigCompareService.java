@@ -15,16 +15,20 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Compares the formal versions of two namespaces.
+ * Compares the formal versions of the configurations in two namespaces.
  *
- * <p>Fails: as {@link ConfigService}. Thread: any but an event loop; reads both namespaces.
+ * <p>Errors are reported as in {@link ConfigService}. The class is thread-safe. Do not call it on
+ * an event loop, because it scans both namespaces.
  */
 public final class ConfigCompareService {
     private final ReadableNamespaces namespaces;
     private final ConfigStateMachine stateMachine;
     private final AccessControl access;
 
-    /** Two namespaces, and parts of names as in {@link ConfigListService.Filter}. */
+    /**
+     * The two namespaces to compare. {@code group} and {@code dataId} filter the names, as in
+     * {@link ConfigListService.Filter}.
+     */
     public record Selection(Namespace source, Namespace target, String group, String dataId) {}
 
     public ConfigCompareService(
@@ -35,8 +39,11 @@ public final class ConfigCompareService {
     }
 
     /**
-     * Returns the pairs by group and data id. The caller must have the right to read a name on both
-     * sides, also where it does not exist: otherwise its state would tell of the hidden side.
+     * Returns the pairs, sorted by group and data id.
+     *
+     * <p>A name is included only if the caller may read it in both namespaces, even if it exists in
+     * only one. Otherwise the result would reveal information about a configuration that the caller
+     * may not read.
      */
     public List<ConfigPair> compare(Caller caller, Selection selection) {
         Namespace source = selection.source();
@@ -47,7 +54,8 @@ public final class ConfigCompareService {
             throw FaultException.invalid(
                     "targetNamespaceId", target.id(), "a namespace other than the source");
         }
-        // A node that may lack changes must not call a configuration missing.
+        // Fail if this node may be out of date, so that no configuration is wrongly reported as
+        // missing.
         var _ = stateMachine.findConclusively(Optional::empty);
         Predicate<String> groups = ConfigListService.containing(selection.group());
         Predicate<String> dataIds = ConfigListService.containing(selection.dataId());

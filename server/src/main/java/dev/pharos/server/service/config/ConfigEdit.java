@@ -13,20 +13,21 @@ public sealed interface ConfigEdit {
 
     ConfigKey key();
 
-    /** Returns the condition of a compare-and-set; absent for an unconditional edit. */
+    /** Returns the condition of a compare-and-set, or empty for an unconditional edit. */
     Optional<Expected> expected();
 
     /** An edit that does not depend on the stored version, and needs at most one command. */
     sealed interface Resolved extends ConfigEdit {}
 
     /**
-     * Replaces the formal version or a gray release, as a publish of Nacos does. An absent
-     * application and absent tags keep their values; all other absent metadata is cleared.
+     * Replaces the formal version or a gray release, like a publish request in Nacos. If the
+     * application or the tags are absent, they keep their values. All other absent metadata is
+     * cleared.
      *
-     * @param type blank or unknown means text; a gray release without a type gets the type of the
-     *     formal version
-     * @param encryptedKey empty for plain text
-     * @param gray rule of the gray release; absent for the formal version
+     * @param type the content type. A blank or unknown type means text, but a gray release without
+     *     a type gets the type of the formal version.
+     * @param encryptedKey the encrypted data key, or an empty string for plain text
+     * @param gray the rule of the gray release, or empty for the formal version
      */
     record Replace(
             ConfigKey key,
@@ -63,7 +64,7 @@ public sealed interface ConfigEdit {
             return ConfigContent.of(text, type, encryptedKey);
         }
 
-        /** Returns the version that this edit makes of {@code base}. */
+        /** Returns the version that results from applying this edit to {@code base}. */
         Version over(Optional<Version> base) {
             return new Version(
                     content(),
@@ -72,11 +73,13 @@ public sealed interface ConfigEdit {
     }
 
     /**
-     * Changes the named parts of the formal version, or creates it. An absent part keeps its value,
-     * and an empty part is cleared.
+     * Changes some fields of the formal version, or creates it. An absent field keeps its value,
+     * and an empty value clears the field.
      *
-     * @param type if it is absent, a new configuration gets the type that its name suggests
-     * @param encryptedKey if it is absent, the text keeps the data key that it is stored with
+     * @param type the content type. If it is absent, a new configuration gets the type that its
+     *     file extension suggests.
+     * @param encryptedKey the encrypted data key. If it is absent and the text is already stored,
+     *     the stored key is kept.
      */
     record Patch(
             ConfigKey key,
@@ -88,9 +91,9 @@ public sealed interface ConfigEdit {
             implements ConfigEdit, ProposedEdit {}
 
     /**
-     * Removes the formal version and ends all gray releases.
+     * Removes the formal version and, by default, ends all gray releases.
      *
-     * @param keepsGrays whether the gray releases stay, as they do after a removal in Nacos
+     * @param keepsGrays whether to keep the gray releases, as a removal in Nacos does
      */
     record Remove(ConfigKey key, Optional<Expected> expected, boolean keepsGrays)
             implements Resolved, ProposedEdit {
@@ -108,8 +111,8 @@ public sealed interface ConfigEdit {
     }
 
     /**
-     * Leaves the formal version as it is. Its condition applies to all edits that are written with
-     * it.
+     * Leaves the formal version unchanged. If its condition is not met, the other edits in the same
+     * write fail too.
      */
     record Keep(ConfigKey key, Optional<Expected> expected) implements Resolved, ProposedEdit {}
 }

@@ -33,35 +33,35 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The one path for every change of a configuration: from the APIs of Nacos, the console, imports,
- * change requests, MCP servers and agents.
+ * Writes every change of a configuration, whether it comes from Nacos' APIs, the console, an
+ * import, a change request, an MCP server or an agent.
  *
  * <p>It checks the rights, the limits and the safeguards of the namespace. It then resolves the
  * edits against the stored versions ({@link EditRules}), and appends them with their
- * compare-and-set conditions. The log behind {@link ConfigWriter} encrypts secrets, and the history
- * of each change is its audit entry.
+ * compare-and-set conditions. The log behind {@link ConfigWriter} encrypts secrets. The history row
+ * of each change serves as its audit entry.
  *
- * <p>Fails: throws {@code Denied}; otherwise every stage with {@code FaultException}. Thread: any;
- * never blocks.
+ * <p>A {@code Denied} fault is thrown directly. All other errors fail the returned stage with a
+ * {@code FaultException}. The class is thread-safe and never blocks.
  */
 public record ConfigEditor(
         NodeRuntime runtime, ConfigWriter writer, EditRules rules, LevelGate gate) {
 
     /**
-     * A patch is tried again when another write came first, so this many writers can compete for
-     * one configuration.
+     * The maximum number of attempts for a patch, which is retried when a concurrent write changes
+     * the same configuration.
      */
     private static final int ATTEMPTS_MAX = 50;
 
     /**
-     * Options of a direct write.
+     * The options of a direct write.
      *
-     * @param author the user that the request names as its author; empty for the caller. Only an
-     *     administrator can name another user
+     * @param author the user that the request names as its author, or an empty string for the
+     *     caller. Only an administrator can name another user.
      * @param acceptsBlank whether a text may be blank, which Nacos 2.5.1 allows only in imports
      *     (golden 23-config-v1-import-export)
-     * @param isGenerated whether Pharos has generated the text. No application loads such a text as
-     *     its configuration, so its syntax is not checked
+     * @param isGenerated whether Pharos has generated the text. The syntax of such a text is not
+     *     checked, because no application loads it as its configuration.
      */
     public record Options(String author, boolean acceptsBlank, boolean isGenerated) {
         public static final Options STANDARD = new Options("", false);
@@ -78,8 +78,8 @@ public record ConfigEditor(
     }
 
     /**
-     * Writes edits of one namespace directly, all or none. Fails: {@code Conflict} if a condition
-     * is not met.
+     * Writes edits of one namespace atomically, without a change request. Fails with {@code
+     * Conflict} if a condition is not met.
      */
     public CompletionStage<Void> write(Caller caller, List<ConfigEdit> edits, Options options) {
         if (edits.isEmpty()) {
@@ -103,18 +103,18 @@ public record ConfigEditor(
     }
 
     /**
-     * Writes edits, all or none, although their namespace may be protected. The calling service has
+     * Writes edits atomically, even in a protected namespace. The calling service must have
      * validated the edits and checked their approval.
      *
-     * @param publication number of the publication of a change request; 0 for all other edits
+     * @param publication the publication number of a change request, or 0 for all other edits
      */
     CompletionStage<Void> writeApproved(Caller caller, List<ConfigEdit> edits, long publication) {
         return append(caller, new Author(caller.user(), caller.ip()), resolve(edits), publication);
     }
 
     /**
-     * Checks that the caller may write directly, and returns the caller with its logged-in user.
-     * Fails: throws {@code Denied}.
+     * Checks that the caller may write without a change request, and throws a {@code Denied} fault
+     * otherwise. Returns the caller with its logged-in user filled in.
      */
     private Caller admit(Caller caller, List<ConfigEdit> edits) {
         Caller admitted = caller;
@@ -148,17 +148,17 @@ public record ConfigEditor(
                                             new Fault.Unavailable(
                                                     "configuration "
                                                             + conflict.key()
-                                                            + " was not changed. Other writers"
-                                                            + " keep changing it, or this node"
-                                                            + " has not yet seen a change made by"
-                                                            + " SQL",
+                                                            + " was not changed, because other"
+                                                            + " writers keep changing it or this"
+                                                            + " node has not yet seen a change made"
+                                                            + " by SQL",
                                                     "try again in 30 seconds"));
                         });
     }
 
     /**
-     * Returns whether a conflict is about the caller's own condition. Other conflicts only mean
-     * that a patch has to be applied again.
+     * Returns whether a conflict violates a condition that the caller has set. After any other
+     * conflict, the patch can be retried.
      */
     private static boolean violatesCondition(List<ConfigEdit> edits, Fault.Conflict conflict) {
         return edits.stream()
@@ -198,8 +198,8 @@ public record ConfigEditor(
                             problem.get().shownFor(key).reason(),
                             "a content that parses, because the namespace "
                                     + key.namespace().id()
-                                    + " checks the syntax. To publish it anyway, make a change"
-                                    + " request with --force");
+                                    + " requires valid syntax. To publish it anyway, create a"
+                                    + " change request with --force");
             throw writer.logRefused(caller, key, new FaultException(fault));
         }
     }
@@ -234,10 +234,11 @@ public record ConfigEditor(
     }
 
     /**
-     * Returns whether edits are written as one {@link ChangeSet}. Several edits are written one by
-     * one until every member can read a change set. Only a change set can check the condition of a
-     * removal. So a conditional removal always uses a change set, unless a member is known to be
-     * too old.
+     * Returns whether edits are written as one {@link ChangeSet}.
+     *
+     * <p>Several edits use a change set only if every member is known to support it. Otherwise they
+     * are written one by one. A conditional removal uses a change set unless a member is known to
+     * be too old, because only a change set can check its condition.
      */
     private boolean needsChangeSet(List<Resolved> edits) {
         if (edits.getFirst() instanceof Remove remove && remove.expected().isPresent()) {
@@ -282,8 +283,8 @@ public record ConfigEditor(
     }
 
     /**
-     * Hides the stored md5 from a caller that may only write. With it, that caller could confirm
-     * guesses of the content.
+     * Hides the stored md5 from a caller who may write but not read. The md5 would let that caller
+     * confirm guesses about the content.
      */
     private Throwable withoutUnreadableMd5(Caller caller, Throwable failure) {
         return StageFailures.fault(failure).orElse(null) instanceof Fault.Conflict conflict

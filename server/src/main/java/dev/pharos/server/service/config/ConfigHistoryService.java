@@ -14,9 +14,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Reads the former versions of configurations, and removes old versions.
+ * Reads the earlier versions of configurations, and removes old versions.
  *
- * <p>Fails: with {@code FaultException}, also until this node has caught up. Thread: any.
+ * <p>Errors are reported as a {@code FaultException}. Reads fail until this node has caught up. The
+ * class is thread-safe.
  */
 public record ConfigHistoryService(
         NodeRuntime runtime, ConfigWriter writer, ConfigStateMachine stateMachine) {
@@ -32,9 +33,8 @@ public record ConfigHistoryService(
     }
 
     /**
-     * Returns a history row with its body. Blocks.
-     *
-     * <p>Fails: throws {@code Unavailable} if the content cannot be read.
+     * Returns a history row with its body. Blocks the caller. Throws an {@code Unavailable} fault
+     * if the content cannot be read.
      */
     public Optional<HistoryRow.RowWithBody> row(Caller caller, long number) {
         Optional<HistoryRow.RowWithBody> found = row(number);
@@ -50,10 +50,10 @@ public record ConfigHistoryService(
     }
 
     /**
-     * Returns a history row with its body. Blocks.
+     * Returns a history row of the given configuration, with its body. Blocks the caller.
      *
-     * <p>Fails: {@code FailedPrecondition}, thrown, for a row of another configuration; the message
-     * does not name that one, since the caller may have no right to know it.
+     * <p>Throws a {@code Denied} fault if the row belongs to another configuration. The message
+     * does not name the other configuration, because the caller may have no right to see it.
      */
     public Optional<HistoryRow.RowWithBody> row(Caller caller, ConfigKey key, long number) {
         writer.access().requireRead(caller, key);
@@ -65,8 +65,8 @@ public record ConfigHistoryService(
     }
 
     /**
-     * Returns the content before the last change of the configuration with this id. Blocks. Fails:
-     * like {@link #row(Caller, ConfigKey, long)}.
+     * Returns the content that the configuration with this id had before its last update. Blocks
+     * the caller. Fails in the same way as {@link #row(Caller, ConfigKey, long)}.
      */
     public Optional<HistoryRow.RowWithBody> previous(Caller caller, ConfigKey key, long id) {
         writer.access().requireRead(caller, key);
@@ -85,12 +85,12 @@ public record ConfigHistoryService(
     }
 
     private static FaultException foreign(String subject, ConfigKey requested) {
-        return FaultException.denied("read", subject + ": it is not of " + requested);
+        return FaultException.denied("read", subject + ": it does not belong to " + requested);
     }
 
     /**
-     * Removes history rows that are older than {@code kept}, and all but the newest {@code keepMax}
-     * of each configuration.
+     * Removes history rows that are older than {@code kept}. It also keeps at most the newest
+     * {@code keepMax} rows of each configuration.
      */
     public CompletionStage<Void> purge(Duration kept, int keepMax) {
         long now = runtime.millis();

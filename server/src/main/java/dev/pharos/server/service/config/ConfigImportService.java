@@ -23,30 +23,34 @@ import java.util.concurrent.CompletionException;
 
 /** Stores several configurations at once, from an archive or from another namespace. */
 public final class ConfigImportService {
-    /** How many publishes wait for the log at a time. */
+    /** The number of configurations that are published concurrently. */
     private static final int BATCH = 64;
 
-    private static final String STOPPED = "the import had stopped before it";
+    private static final String STOPPED = "the import stopped before it reached this configuration";
     private static final String EXISTS = "it exists already";
 
     private final ConfigService configs;
     private final NamespaceService namespaces;
     private final EditRules rules;
 
-    /** Handling of configurations that exist already. */
+    /** Decides what an import does with configurations that already exist. */
     public enum ImportPolicy {
-        /** Stops there; what was stored before stays. */
+        /**
+         * Stops at the first existing configuration. The configurations that were imported before
+         * it are kept.
+         */
         ABORT,
         SKIP,
         OVERWRITE
     }
 
     /**
-     * A configuration to store. Parts that it does not name stay as they are in the configuration
-     * that it replaces.
+     * A configuration to import. If it replaces an existing configuration, the fields that it does
+     * not set keep their values.
      *
-     * @param type empty if not stated; that of a new configuration then follows from its name
-     * @param encryptedKey empty if not stated
+     * @param type the content type, or an empty string if not given. A new configuration then gets
+     *     the type that its file extension suggests.
+     * @param encryptedKey the encrypted data key, or an empty string if not given
      */
     public record Entry(
             String group,
@@ -55,7 +59,9 @@ public final class ConfigImportService {
             String type,
             String encryptedKey,
             ConfigMetadata metadata) {
-        /** Returns an existing configuration under another name. */
+        /**
+         * Creates an entry that copies an existing configuration to the given group and data id.
+         */
         public static Entry of(Configuration config, String group, String dataId) {
             return new Entry(
                     group,
@@ -68,22 +74,26 @@ public final class ConfigImportService {
     }
 
     /**
-     * Destination of an import.
+     * The destination of an import.
      *
-     * @param user the author that the caller names; empty for the caller itself
+     * @param user the user to record as the author, or an empty string for the caller
      */
     public record Target(Namespace namespace, ImportPolicy policy, String user) {}
 
-    /** Observer of an import, which can also stop it. Thread: the caller's. */
+    /**
+     * Observes the progress of an import, and can stop it. It is called on the thread that runs the
+     * import.
+     */
     @FunctionalInterface
     public interface Progress {
         /** Lets an import run to its end. */
         Progress UNOBSERVED = (_, _) -> true;
 
         /**
-         * Reports how many configurations have been written, and returns whether to go on.
+         * Receives the number of configurations written so far, and returns whether the import
+         * should continue.
          *
-         * @param total number of those to write
+         * @param total the total number of configurations to write
          */
         boolean reached(int written, int total);
     }
@@ -96,10 +106,10 @@ public final class ConfigImportService {
     }
 
     /**
-     * Result of an import.
+     * The result of an import.
      *
      * @param failed the entries that stopped the import or were refused
-     * @param skipped the entries that exist already, or that follow where it stopped
+     * @param skipped the entries that already exist, or that the import did not reach
      */
     public record Report(int stored, List<NotStored> failed, List<NotStored> skipped) {
         public static final Report EMPTY = new Report(0, List.of(), List.of());
@@ -111,16 +121,17 @@ public final class ConfigImportService {
         this.rules = configs.editor().rules();
     }
 
-    /** Returns whether a namespace was created or is the public one. */
+    /** Returns whether a namespace has been created or is the public namespace. */
     public boolean isKnown(Namespace namespace) {
         return namespaces.findAny(namespace).isPresent();
     }
 
     /**
-     * Stores configurations in their order. Blocks.
+     * Stores configurations in the given order. Blocks the caller.
      *
-     * <p>Fails: throws {@code FaultException} if none was stored because the node accepts no
-     * writes, or the caller lacks the right. Once one is stored, the report has all refusals.
+     * <p>Throws a {@code FaultException} if nothing was stored because the node accepts no writes
+     * or the caller has no permission. If at least one configuration was stored, all errors are
+     * listed in the report instead.
      */
     public Report store(Caller caller, Target target, List<Entry> entries, Progress progress) {
         awaitCaughtUp();
@@ -137,9 +148,10 @@ public final class ConfigImportService {
     }
 
     /**
-     * Returns what {@link #store} would do with each entry now, and changes nothing. Blocks.
+     * Returns what {@link #store} would do with each entry, without changing anything. Blocks the
+     * caller.
      *
-     * <p>Fails: throws {@code FaultException} if the node cannot tell what exists.
+     * <p>Throws a {@code FaultException} if this node cannot determine which configurations exist.
      */
     public List<ImportStep> preview(Caller caller, Target target, List<Entry> entries) {
         awaitCaughtUp();
@@ -175,7 +187,10 @@ public final class ConfigImportService {
         }
     }
 
-    /** Equality would let a caller that may only write confirm guesses of the content. */
+    /**
+     * Returns whether the edit would change nothing. It is always false for a caller who may not
+     * read the configuration, who could otherwise confirm guesses about the content.
+     */
     private boolean isKnownAsEqual(Caller caller, ConfigEdit.Patch edit, Configuration before) {
         Optional<ConfigChange.Version> base = Optional.of(ConfigChange.Version.of(before));
         return isReadable(caller, edit.key())
@@ -190,10 +205,13 @@ public final class ConfigImportService {
         }
     }
 
-    /** An entry, with its step if duplicates or the policy keep it from being published. */
+    /**
+     * The decision for one entry. {@code leftOut} is present if the entry is not published, because
+     * it is a duplicate or because of the import policy.
+     */
     private record Choice(Entry entry, Optional<ImportStep> leftOut) {}
 
-    /** Applies the policy, for an import and its preview alike. */
+    /** Applies the import policy to each entry. Both the import and its preview use this method. */
     private List<Choice> choose(Caller caller, Target target, List<Entry> entries) {
         Map<ConfigKey, Long> counts =
                 entries.stream().collect(groupingBy(entry -> key(target, entry), counting()));
@@ -204,7 +222,12 @@ public final class ConfigImportService {
             if (isAborted) {
                 leftOut = Optional.of(step(entry, Action.UNREACHED, STOPPED));
             } else if (counts.getOrDefault(key(target, entry), 0L) > 1) {
-                leftOut = Optional.of(step(entry, Action.REFUSE, "another one has the same name"));
+                leftOut =
+                        Optional.of(
+                                step(
+                                        entry,
+                                        Action.REFUSE,
+                                        "another configuration in this import has the same name"));
             } else if (target.policy() != ImportPolicy.OVERWRITE
                     && exists(caller, key(target, entry))) {
                 isAborted = target.policy() == ImportPolicy.ABORT;
@@ -219,7 +242,7 @@ public final class ConfigImportService {
         try {
             return configs.findReplaced(caller, key).isPresent();
         } catch (FaultException _) {
-            return false; // its publish is refused for the same reason, and reported
+            return false; // publishing will fail for the same reason, and that error is reported
         }
     }
 
@@ -228,13 +251,14 @@ public final class ConfigImportService {
     }
 
     /**
-     * The parts that an entry keeps must be current, also if they were published at another node.
+     * Waits until this node has caught up. An import keeps some fields of existing configurations,
+     * so it must see changes made through other nodes.
      */
     private void awaitCaughtUp() {
         StageFailures.await(configs.catchUp());
     }
 
-    /** One import, with what has become of its entries so far. */
+    /** A running import, with its results so far. */
     private final class Import {
         private final Caller caller;
         private final Target target;
@@ -243,7 +267,10 @@ public final class ConfigImportService {
         private int stored;
         private boolean isInterrupted;
 
-        /** The first refusal that is not about the entry itself. */
+        /**
+         * The first error that affects the whole import, such as a missing permission or a missing
+         * leader.
+         */
         private Optional<Fault> obstacle = Optional.empty();
 
         Import(Caller caller, Target target) {
@@ -251,7 +278,9 @@ public final class ConfigImportService {
             this.target = target;
         }
 
-        /** Returns the entries to publish, and reports the others. */
+        /**
+         * Returns the entries to publish, and records the remaining entries as skipped or failed.
+         */
         List<Entry> select(List<Entry> entries) {
             List<Entry> wanted = new ArrayList<>();
             for (Choice choice : choose(caller, target, entries)) {

@@ -15,15 +15,19 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds configurations as people search for them: by parts of their texts, in upper or lower case,
- * and also those that were deleted.
+ * Searches configurations by substrings of their fields, ignoring case. It can also find deleted
+ * configurations.
  *
- * <p>Fails: as {@link ConfigService}. Thread: any; reads all configurations of a namespace.
+ * <p>Errors are reported as in {@link ConfigService}. The class is thread-safe. Each search scans
+ * all configurations of a namespace.
  */
 public record ConfigListService(
         ConfigService configs, ConfigStateMachine stateMachine, AccessControl access) {
 
-    /** Parts of the texts of a configuration, with {@code *} for any characters; empty fits all. */
+    /**
+     * The substrings to search for in the fields of a configuration. A {@code *} matches any
+     * characters, and an empty string matches everything.
+     */
     public record Filter(
             Namespace namespace,
             String dataId,
@@ -34,7 +38,7 @@ public record ConfigListService(
             String text,
             boolean grayOnly) {}
 
-    /** Returns the formal versions that fit, ordered by id. */
+    /** Returns the formal versions that match the filter, ordered by id. */
     public List<Configuration> find(Caller caller, Filter filter) {
         Predicate<ConfigKey> keys = keys(filter);
         Predicate<String> apps = containing(filter.app());
@@ -57,7 +61,10 @@ public record ConfigListService(
                 .toList();
     }
 
-    /** Returns the removals of configurations that do not exist now, newest first. */
+    /**
+     * Returns the last history row of each deleted configuration that matches the filter, newest
+     * first.
+     */
     public List<HistoryRow> findDeleted(Caller caller, Filter filter) {
         stateMachine.requireCaughtUp();
         List<HistoryRow> removals =
@@ -77,7 +84,7 @@ public record ConfigListService(
                 row -> Resource.of(row.key()));
     }
 
-    /** Returns the number of gray releases of a configuration that was found here. */
+    /** Returns the number of gray releases of a configuration from a search result. */
     public int grayCount(ConfigKey key) {
         return stateMachine.find(key).map(view -> view.value().grays().size()).orElse(0);
     }
@@ -88,7 +95,10 @@ public record ConfigListService(
         return key -> dataIds.test(key.dataId()) && groups.test(key.group());
     }
 
-    /** A search with a {@code *} is a pattern for the whole text. */
+    /**
+     * Returns a case-insensitive substring test. If the search contains a {@code *}, it is a
+     * pattern that must match the whole text.
+     */
     static Predicate<String> containing(String search) {
         if (search.isEmpty()) {
             return _ -> true;
@@ -99,7 +109,10 @@ public record ConfigListService(
         return text -> fits.test(text.toLowerCase(Locale.ROOT));
     }
 
-    /** Returns the newest row of the formal version, if that is removed. */
+    /**
+     * Returns the newest history row of a removed formal version, or nothing if the formal version
+     * exists.
+     */
     private Stream<HistoryRow> removal(ConfigKey key) {
         return stateMachine.find(key).flatMap(view -> view.value().formal()).isPresent()
                 ? Stream.empty()

@@ -18,20 +18,21 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /**
- * Tells listening clients which of their configurations have changed.
+ * Notifies listening clients when their configurations change.
  *
- * <p>Fails: with {@code FaultException}, also until this node has caught up. Thread: any; never
- * blocks.
+ * <p>Errors are reported as a {@code FaultException}. Requests fail until this node has caught up.
+ * The class is thread-safe and never blocks.
  */
 public record ConfigListenService(
         ConfigWriter writer, ConfigStateMachine stateMachine, PushDispatcher dispatcher) {
     /**
-     * Returns the configurations of which this reader would now get a different content, or none.
+     * Returns the configurations that have been changed or removed, compared with the versions that
+     * this client has.
      *
      * <p>A client that comes from another node may have a newer version than this node. So if the
-     * client's md5 is not in the history here, this node first catches up; otherwise the client
-     * would go back to an older version. Fails: as the log's barrier, if it cannot catch up; not
-     * for a client without content, which gets what is known here.
+     * client's md5 is not in the local history, this node first catches up. Otherwise the client
+     * would go back to an older version. If the node cannot catch up, the stage fails, unless the
+     * client has no content yet.
      */
     public CompletionStage<List<ListenedConfig>> findChanged(
             Caller caller, List<ListenedConfig> requested, ConfigReader reader) {
@@ -47,7 +48,10 @@ public record ConfigListenService(
                         .thenApply(_ -> findDiffering(held, reader));
     }
 
-    /** Leaves out what the caller may not read. Fails: {@code Denied} if that is all. */
+    /**
+     * Filters out the configurations that the caller may not read. Throws a {@code Denied} fault if
+     * the caller may read none of them.
+     */
     private List<ListenedConfig> readable(Caller caller, List<ListenedConfig> requested) {
         List<ListenedConfig> readable =
                 requested.stream().filter(one -> isReadable(caller, one.key())).toList();
@@ -58,8 +62,7 @@ public record ConfigListenService(
     }
 
     /**
-     * Handles the failure of the barrier: it only matters for a client whose version is unknown
-     * here.
+     * Ignores a failure to catch up, unless the client has a version that this node does not know.
      */
     private CompletionStage<Void> ignoreBarrierFailure(
             Throwable failure, List<ListenedConfig> changed) {
@@ -73,8 +76,9 @@ public record ConfigListenService(
     }
 
     /**
-     * A client that was told of a content which cannot be decrypted would ask for it without a
-     * pause.
+     * Returns whether the client should fetch the configuration again. A content that cannot be
+     * decrypted counts as unchanged, because the client would otherwise request it in an endless
+     * loop.
      */
     private boolean differs(ListenedConfig held, ConfigReader reader) {
         return stateMachine
@@ -86,8 +90,8 @@ public record ConfigListenService(
     }
 
     /**
-     * Returns whether a content that is not the current one is in the history. Unknown as long as
-     * the configuration itself may only be missing here.
+     * Returns whether the client's version is in the history. Returns false while this node is not
+     * sure whether the configuration exists.
      */
     private boolean isFormerVersion(ListenedConfig held) {
         return !stateMachine.mayBeMissing(held.key())
@@ -96,9 +100,12 @@ public record ConfigListenService(
     }
 
     /**
-     * Notifies {@code channel} of changes from now on. Call {@link #findChanged} before and after
-     * this: before, so that a notification is newer than what the client has; after, so that no
-     * change in between is missed. Has no effect for a configuration that the caller may not read.
+     * Notifies {@code channel} of future changes. Does nothing if the caller may not read the
+     * configuration.
+     *
+     * <p>Call {@link #findChanged} both before and after this method. The first call ensures that
+     * notifications are newer than the client's version. The second call ensures that no change in
+     * between is missed.
      */
     public void watch(Caller caller, ConfigKey key, PushChannel channel) {
         stateMachine.requireCaughtUp();
@@ -108,13 +115,17 @@ public record ConfigListenService(
     }
 
     /**
-     * Notes that a polling client is told of changes, so that it is missed until it polls again.
+     * Records that a polling client has been notified of changes. The client then counts as being
+     * between two polls.
      */
     public void told(Subscriber client, List<ListenedConfig> changed) {
         changed.forEach(one -> dispatcher.answeredPolls().told(one.key(), client, one.md5()));
     }
 
-    /** Notes that a client polls, and returns the configurations for which it has been missed. */
+    /**
+     * Records that a client is polling again. Returns the configurations for which it was counted
+     * as being between two polls.
+     */
     public Set<ConfigKey> returned(Subscriber client, List<ListenedConfig> lines) {
         return lines.stream()
                 .map(ListenedConfig::key)
@@ -126,7 +137,7 @@ public record ConfigListenService(
         dispatcher.unwatch(key, channel);
     }
 
-    /** Removes a listener with all that it watches. */
+    /** Removes a channel and stops watching all its configurations. */
     public void removeChannel(PushChannel channel) {
         dispatcher.removeChannel(channel);
     }

@@ -8,23 +8,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The formal versions with one group and data id in two namespaces; at least one exists. */
+/**
+ * The formal versions that have the same group and data id in two namespaces. At least one of the
+ * two exists.
+ */
 public record ConfigPair(
         String group,
         String dataId,
         Optional<Configuration> source,
         Optional<Configuration> target) {
-    /** Relation of the target to the source. */
+    /** How the target differs from the source. */
     public enum State {
-        /** Only in the source. */
+        /** The configuration exists only in the source. */
         MISSING,
-        /** Only in the target. */
+        /** The configuration exists only in the target. */
         EXTRA,
         DIFFERENT,
         SAME
     }
 
-    /** Part of a configuration that is compared. */
+    /** A part of a configuration that is compared. */
     public enum Part {
         CONTENT,
         TYPE,
@@ -40,7 +43,9 @@ public record ConfigPair(
         return differences().isEmpty() ? State.SAME : State.DIFFERENT;
     }
 
-    /** Returns the parts that differ; none unless both sides exist. */
+    /**
+     * Returns the parts that differ. The result is empty if the source or the target is missing.
+     */
     public Set<Part> differences() {
         Set<Part> parts = EnumSet.noneOf(Part.class);
         if (source.isPresent() && target.isPresent()) {
@@ -53,7 +58,10 @@ public record ConfigPair(
         return parts;
     }
 
-    /** An empty part equals an absent one, and tags have no order. */
+    /**
+     * Returns the value to compare. An empty value counts as absent, and the order of tags is
+     * ignored.
+     */
     private static Object value(Part part, Configuration config) {
         ConfigContent content = config.content();
         ConfigMetadata metadata = config.metadata();

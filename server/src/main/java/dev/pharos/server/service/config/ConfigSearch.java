@@ -10,13 +10,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Search criteria for the configurations of a namespace. Empty ones do not restrict the search.
+ * The criteria for a search in the configurations of a namespace. Empty criteria match everything.
  *
- * @param dataId exact; a pattern if {@code wildcards}
- * @param tags a match has at least one of these
- * @param types a match has one of these
- * @param text the content; a pattern if {@code wildcards}
- * @param wildcards whether {@code *}, {@code %} and {@code _} are wildcards, the last two as in SQL
+ * @param dataId the exact data id, or a pattern if {@code wildcards} is true
+ * @param tags the tags, of which a configuration must have at least one
+ * @param types the accepted content types
+ * @param text the exact content, or a pattern if {@code wildcards} is true
+ * @param wildcards whether {@code *}, {@code %} and {@code _} are wildcards. {@code %} and {@code
+ *     _} work as in SQL.
  */
 public record ConfigSearch(
         Namespace namespace,
@@ -60,19 +61,21 @@ public record ConfigSearch(
                 && text.isEmpty();
     }
 
-    /** Returns the only group that can match; empty if there may be several. */
+    /** Returns the only group that can match, or empty if several groups can match. */
     Optional<String> onlyGroup() {
         boolean isExact =
                 !wildcards || group.chars().noneMatch(c -> c == '*' || c == '%' || c == '_');
         return isExact && !group.isBlank() ? Optional.of(group) : Optional.empty();
     }
 
-    /** Returns the test for a data id. */
     Predicate<String> dataIdMatcher() {
         return matcher(dataId);
     }
 
-    /** Returns the longest text that the data id of each match contains; may be empty. */
+    /**
+     * Returns the longest part of the data id pattern that has no wildcards. The result may be an
+     * empty string.
+     */
     String dataIdLiteral() {
         return wildcards
                 ? Arrays.stream(dataId.split("[*%_]"))
@@ -81,12 +84,12 @@ public record ConfigSearch(
                 : dataId;
     }
 
-    /** Returns the same search, for any data id. */
+    /** Returns a copy of this search without the condition on the data id. */
     ConfigSearch forAnyDataId() {
         return new ConfigSearch(namespace, "", group, app, tags, types, text, wildcards);
     }
 
-    /** Returns the test for a match, to be used for many configurations. */
+    /** Returns a reusable predicate that tests all criteria. */
     Predicate<Configuration> matcher() {
         Predicate<ConfigKey> names = nameMatcher();
         Predicate<String> texts = matcher(text);
@@ -102,7 +105,7 @@ public record ConfigSearch(
                                         && texts.test(config.content().text())));
     }
 
-    /** Returns the test of data id and group alone. */
+    /** Returns a predicate that tests only the data id and the group. */
     Predicate<ConfigKey> nameMatcher() {
         Predicate<String> dataIds = matcher(dataId);
         Predicate<String> groups = matcher(group);

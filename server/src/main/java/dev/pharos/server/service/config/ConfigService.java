@@ -29,8 +29,9 @@ import java.util.function.Predicate;
  * Publishes, reads, searches and removes configurations for all client protocols. All changes go
  * through {@link ConfigEditor}.
  *
- * <p>Fails: every stage with {@code FaultException}; methods that only read throw it until this
- * node has caught up. Thread: any; never blocks.
+ * <p>Errors are reported as a {@code FaultException}, which fails the returned stage or is thrown
+ * by methods without a stage. Reads fail until this node has caught up. The class is thread-safe
+ * and never blocks.
  */
 public final class ConfigService {
 
@@ -54,7 +55,7 @@ public final class ConfigService {
         this.searches = new SearchCache(stateMachine);
     }
 
-    /** Unit: bytes of UTF-8. */
+    /** Returns the maximum size of a content, in bytes of UTF-8. */
     public int contentMaxBytes() {
         return validator.contentMaxBytes();
     }
@@ -71,14 +72,14 @@ public final class ConfigService {
         return editor;
     }
 
-    /** Writes an edit in the caller's own name. */
+    /** Writes an edit with the caller as its author. */
     public CompletionStage<Void> write(Caller caller, ConfigEdit edit) {
         return editor.write(caller, edit, ConfigEditor.Options.STANDARD);
     }
 
     /**
-     * Changes the description and the tags of the formal version; absent ones keep their value.
-     * Fails: {@code NotFound}.
+     * Changes the description and the tags of the formal version. An absent argument keeps the
+     * current value. Fails with {@code NotFound} if there is no formal version.
      */
     public CompletionStage<Void> updateMetadata(
             Caller caller, ConfigKey key, Optional<String> desc, Optional<List<String>> tags) {
@@ -96,8 +97,8 @@ public final class ConfigService {
     }
 
     /**
-     * Removes the formal versions with these ids; one that does not exist is no error. Removes none
-     * unless the caller may remove all.
+     * Removes the formal versions with these ids, and ignores unknown ids. Nothing is removed
+     * unless the caller may remove all of them.
      */
     public CompletionStage<Void> removeAll(Caller caller, List<Long> ids) {
         List<Configuration> found = ids.stream().flatMap(id -> byId(id).stream()).toList();
@@ -114,14 +115,14 @@ public final class ConfigService {
         return removed;
     }
 
-    /** Removes the gray release by address. Fails: {@code NotFound}. */
+    /** Removes the gray release by address. Fails with {@code NotFound} if there is none. */
     public CompletionStage<Void> removeBeta(Caller caller, ConfigKey key) {
         return write(caller, new ConfigEdit.StopGray(key, GrayRelease.AddressRule.NAME));
     }
 
     /**
-     * Removes the gray release for a tag; no effect if there is none. Source: Nacos 2.5.1, which
-     * refuses only the removal of an absent beta version (golden 20-config-v1-basic).
+     * Removes the gray release for a tag, and succeeds if there is none. Nacos 2.5.1 also reports a
+     * missing gray release only for a beta version (golden 20-config-v1-basic).
      */
     public CompletionStage<Void> removeTag(Caller caller, ConfigKey key, String tag) {
         return write(caller, new ConfigEdit.StopGray(key, grayName(key, tag)))
@@ -133,8 +134,8 @@ public final class ConfigService {
     }
 
     /**
-     * Nacos 2.5 looks gray releases up by name, so the name of the release by address is a valid
-     * tag too.
+     * Returns the name of the gray release for a tag. As in Nacos 2.5, the name of the gray release
+     * by address is also accepted as a tag.
      */
     private String grayName(ConfigKey key, String tag) {
         String name = GrayRelease.TagRule.nameOf(tag);
@@ -148,7 +149,7 @@ public final class ConfigService {
     }
 
     /**
-     * Returns the current configuration; empty if it has neither a formal version nor gray
+     * Returns the current configuration, or empty if it has neither a formal version nor gray
      * releases.
      */
     public Optional<EncodedValue<ConfigView>> find(Caller caller, ConfigKey key) {
@@ -157,7 +158,8 @@ public final class ConfigService {
     }
 
     /**
-     * Returns the version that a reader gets. Fails: throws {@code Invalid} for an impossible name.
+     * Returns the version that a reader gets. Throws an {@code Invalid} fault if the key or the tag
+     * is not valid.
      */
     public Optional<ConfigView.SelectedVersion> select(
             Caller caller, ConfigKey key, ConfigReader reader) {
@@ -180,8 +182,8 @@ public final class ConfigService {
     }
 
     /**
-     * Completes once this node has applied everything that was acknowledged before, so that a
-     * change that depends on the current content can be made here. Fails: as the log.
+     * Completes when this node has applied all writes that were acknowledged before the call. Use
+     * it before a change that depends on the current content. It fails if the log's barrier fails.
      */
     public CompletionStage<Void> catchUp() {
         return writer.barrier();
@@ -207,7 +209,7 @@ public final class ConfigService {
         return reads;
     }
 
-    /** Returns the formal version with an id from a search result. */
+    /** Returns the formal version with this id. Clients get the ids from search results. */
     public Optional<Configuration> findById(Caller caller, long id) {
         Optional<Configuration> found = byId(id);
         found.ifPresent(
@@ -215,13 +217,18 @@ public final class ConfigService {
         return found;
     }
 
-    /** Returns a configuration in the form that is stored, whose md5 the history has. */
+    /**
+     * Returns a configuration as it is stored, which may be encrypted. The md5 values in the
+     * history refer to this form.
+     */
     Optional<ConfigView> findStored(Caller caller, ConfigKey key) {
         return find(caller, key)
                 .map(view -> stateMachine.storedCiphers().getOrDefault(key, view.value()));
     }
 
-    /** Returns the formal version that a publish would replace. Needs the right to change it. */
+    /**
+     * Returns the formal version that publishing would replace. The caller needs write permission.
+     */
     Optional<Configuration> findReplaced(Caller caller, ConfigKey key) {
         writer.access().requireWrite(caller, key);
         return stateMachine

@@ -7,29 +7,37 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Types of contents, by the words and file extensions that people use for them. */
+/** Determines content types from type names and file extensions. */
 public final class ConfigTypes {
     private static final Map<String, String> OTHER_WORDS =
             Map.of("yml", "yaml", "htm", "html", "txt", "text");
 
     private ConfigTypes() {}
 
-    /** Returns the type for a word such as {@code YML}; empty if it stands for none. */
+    /**
+     * Returns the type for a word such as {@code YML}, or empty if the word is not a known type.
+     */
     public static Optional<String> ofWord(String word) {
         String lower = word.strip().toLowerCase(Locale.ROOT);
         return Optional.of(OTHER_WORDS.getOrDefault(lower, lower))
                 .filter(ConfigContent.TYPES::contains);
     }
 
-    /** Returns the type by the extension of a name; empty if it has none that is known. */
+    /**
+     * Returns the type for the file extension of a data id, or empty if there is no known
+     * extension.
+     */
     public static Optional<String> ofName(String dataId) {
         int dot = dataId.lastIndexOf('.');
         return dot < 0 ? Optional.empty() : ofWord(dataId.substring(dot + 1));
     }
 
     /**
-     * Returns where a content does not parse. Many are stored as text although their name ends in
-     * {@code .yaml}, and clients go by the name; so that counts where the type says nothing.
+     * Returns the syntax error in a content, if there is one.
+     *
+     * <p>If the type is text or unset, the file extension decides the syntax. Many configurations
+     * are stored as text although their name ends in {@code .yaml}, and clients parse them
+     * according to their name.
      */
     public static Optional<SyntaxProblem> check(String dataId, ConfigContent content) {
         boolean isUntyped = content.type().equals("text") || content.type().equals("unset");

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Lists the versions of a configuration, and publishes one that differs from the current version in
- * the named parts alone.
+ * Lists the versions of a configuration, and publishes partial edits and rollbacks.
  *
- * <p>Fails: as {@link ConfigService}. Thread: any; never blocks, except for {@link #version}.
+ * <p>Errors are reported as in {@link ConfigService}. The class is thread-safe, and only {@link
+ * #version} blocks.
  */
 public record ConfigVersionService(ConfigService configs) {
 
@@ -24,7 +24,10 @@ public record ConfigVersionService(ConfigService configs) {
                 configs.findStored(caller, key), configs.history().rows(caller, key));
     }
 
-    /** Returns content and metadata in a history row. Blocks. Fails: {@code NotFound}, thrown. */
+    /**
+     * Returns the content and metadata of a history row. Blocks the caller. Throws a {@code
+     * NotFound} fault if the row does not exist.
+     */
     public HistoryRow.Body version(Caller caller, ConfigKey key, long row) {
         Fault missing = new Fault.NotFound("history row", Long.toString(row));
         return configs.history()
@@ -34,10 +37,10 @@ public record ConfigVersionService(ConfigService configs) {
     }
 
     /**
-     * Changes some parts of a configuration. The caller needs the right to read it, too.
+     * Changes some fields of a configuration. The caller needs both read and write permission.
      *
-     * @param former the version that a rollback returns to. It supplies the data key of its text,
-     *     and the metadata of a removed configuration
+     * @param former the version that a rollback restores. It supplies the data key for its text,
+     *     and the metadata if the configuration was removed.
      */
     public CompletionStage<Void> edit(
             Caller caller, ConfigEdit.Patch patch, Optional<HistoryRow.Body> former) {

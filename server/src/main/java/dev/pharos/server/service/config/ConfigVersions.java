@@ -14,30 +14,32 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Reads the history of a configuration as its versions. A row of the history has the content from
- * before its change, so what a change has published is in the next row of the same release, or is
- * the current content.
+ * Converts the history rows of a configuration into a list of versions.
+ *
+ * <p>A history row holds the content from before its change. So the content that a change published
+ * is in the next row of the same release, or is the current content if there is no next row.
  */
 public final class ConfigVersions {
-    /** Time of a version that is older than the history. */
+    /** The placeholder author and time for a version that is older than the history. */
     private static final AuditStamp UNKNOWN = new AuditStamp(new Author("", ""), 0);
 
-    /** The tables of a database keep whole seconds. */
+    /** The tolerance for comparing times, because the database stores only whole seconds. */
     private static final long PRECISION_MILLIS = 2_000;
 
     private static final String FORMAL = "";
 
     private final List<Version> versions = new ArrayList<>();
 
-    /** For each release, the content whose publication is still to be found in older rows. */
+    /** For each release, the content for which the row that published it has not been found yet. */
     private final Map<String, Content> unexplained = new LinkedHashMap<>();
 
     /**
-     * One publication with its content, or a removal with the content that it removed.
+     * A publication with its content, or a removal with the content that it removed.
      *
-     * @param made author and time; 0 as the time if the history does not go back so far
-     * @param row number of the history row that has the content; absent: the current content
-     * @param gray absent: the formal version
+     * @param made the author and the time. The time is 0 if the version is older than the history.
+     * @param row the number of the history row that holds the content, or empty for the current
+     *     content
+     * @param gray the rule of the gray release, or empty for the formal version
      */
     public record Version(
             Operation operation,
@@ -48,7 +50,7 @@ public final class ConfigVersions {
     private record Content(
             String md5, AuditStamp published, OptionalLong row, Optional<GrayRelease.Rule> gray) {
         static Content of(HistoryRow row) {
-            // Tables of a database have only the stamp of the change.
+            // A history row from a database does not say when its old content was published.
             AuditStamp published =
                     row.published().equals(row.changed()) ? UNKNOWN : row.published();
             return new Content(row.md5(), published, OptionalLong.of(row.number()), row.gray());
@@ -57,7 +59,7 @@ public final class ConfigVersions {
 
     private ConfigVersions() {}
 
-    /** Returns the versions, newest first, like {@code rows}. */
+    /** Returns the versions, newest first. {@code rows} must also be sorted newest first. */
     public static List<Version> of(Optional<ConfigView> current, List<HistoryRow> rows) {
         ConfigVersions reader = new ConfigVersions();
         current.ifPresent(reader::read);
@@ -106,7 +108,10 @@ public final class ConfigVersions {
         }
     }
 
-    /** Returns false for a content that was written to the database by hand, without a row. */
+    /**
+     * Returns whether the change in this row published the content {@code after}. It did not if
+     * that content was written directly to the database, without a history row.
+     */
     private static boolean hasPublished(HistoryRow row, Content after) {
         return switch (row.operation()) {
             case INSERT -> after.md5().equals(row.md5());

@@ -39,10 +39,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Appends changes of configurations and namespaces to the replicated log, after checking that there
- * is enough memory for them. The history never causes a refusal, because its oldest entries are
+ * is enough memory for them. A full history never causes a refusal, because its oldest entries are
  * trimmed.
  *
- * <p>Fails: every stage with {@code FaultException}. Thread: any; never blocks.
+ * <p>Errors fail the returned stage with a {@code FaultException}. The class is thread-safe and
+ * never blocks.
  */
 public final class ConfigWriter {
     /** Trimming frees 1/16 more than necessary, so that not every change has to trim. */
@@ -59,12 +60,12 @@ public final class ConfigWriter {
     private final AtomicBoolean trimming = new AtomicBoolean();
 
     /**
-     * Memory limits. Unit: bytes.
+     * The memory limits, in bytes.
      *
-     * @param key the setting that limits {@code configs}
-     * @param configs for configurations
-     * @param historyRows for history rows without their content
-     * @param historyContents for the content of history rows, in memory or on disk
+     * @param key the name of the setting for the limit {@code configs}
+     * @param configs the limit for configurations
+     * @param historyRows the limit for history rows without their contents
+     * @param historyContents the limit for the contents of history rows, in memory or on disk
      */
     public record Limits(String key, long configs, long historyRows, long historyContents) {}
 
@@ -94,7 +95,6 @@ public final class ConfigWriter {
                                                 memory.clusterLimits().configs())));
     }
 
-    /** Returns the rights of callers, for the use cases that write here. */
     AccessControl access() {
         return commands.access();
     }
@@ -114,14 +114,17 @@ public final class ConfigWriter {
         return refused;
     }
 
-    /** As {@link #append(ConfigCommand)}, with the right, log line and audit of the command. */
+    /**
+     * Appends a caller's command like {@link #append(ConfigCommand)}. It also checks the caller's
+     * rights, and writes the log line and the audit entry.
+     */
     CompletionStage<Void> append(Caller caller, ConfigCommand command) {
         return commands.append(caller, command, () -> append(command));
     }
 
     /**
-     * Fails: {@code Unavailable} if memory is short; otherwise as the log and the command's
-     * outcome.
+     * Appends a command. Fails with {@code Unavailable} if there is not enough memory. It also
+     * fails if the log or the state machine refuses the command.
      */
     CompletionStage<Void> append(ConfigCommand command) {
         return budget.admit(
@@ -136,7 +139,8 @@ public final class ConfigWriter {
     }
 
     /**
-     * Completes once this node has applied everything that was committed before. Fails: as the log.
+     * Completes when this node has applied all commands that were committed before the call. It
+     * fails if the log's barrier fails.
      */
     CompletionStage<Void> barrier() {
         return log.barrier();
@@ -152,7 +156,7 @@ public final class ConfigWriter {
                             .map(view -> replacedBytes(publish, view))
                             .orElse(0L);
             case ChangeSet set -> set.steps().stream().mapToLong(this::replacedBytes).sum();
-            // Name and description are short, before and after.
+            // The name and the description are short, so an update counts as no growth.
             case UpdateNamespace update -> isKnown(update.namespace()) ? update.bytes() : 0;
             case CreateNamespace _,
                     CancelPublication _,
@@ -173,8 +177,8 @@ public final class ConfigWriter {
     }
 
     /**
-     * Returns the size of the command without the growth that it causes. The author has no part in
-     * it.
+     * Returns the size of the command minus the memory growth that it causes. A different author
+     * does not count as growth.
      */
     private static long replacedBytes(Publish publish, ConfigView view) {
         Optional<Long> growth =

@@ -6,13 +6,13 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
- * All data ids of a namespace in one text, so that a search reads memory in order. Looking at each
- * configuration takes ten times as long, because they are scattered over the heap.
+ * Holds all data ids of a namespace in one string, so that a search reads memory sequentially.
+ * Visiting each configuration takes ten times as long, because they are scattered over the heap.
  */
 final class DataIdIndex {
     private final String text;
 
-    /** Start of each data id in the text, and the end of the last one. */
+    /** The offset of each data id in the text, followed by the length of the text. */
     private final int[] starts;
 
     private final long[] ids;
@@ -34,7 +34,7 @@ final class DataIdIndex {
     /**
      * Returns the ids of the configurations whose data id matches, in ascending order.
      *
-     * @param literal text that every match contains
+     * @param literal a text that every matching data id contains
      */
     long[] find(String literal, Predicate<String> matcher) {
         LongStream.Builder found = LongStream.builder();

@@ -23,19 +23,20 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Tells which listeners, over all nodes, have the content that they should have.
+ * Checks whether the listeners on all nodes have received the content that they should have.
  *
- * <p>Fails: as {@link ConfigService}. Thread: any; never blocks.
+ * <p>Errors are reported as in {@link ConfigService}. The class is thread-safe and never blocks.
  */
 public record DeliveryService(ConfigService configs, ClientDirectory clients) {
 
     /**
-     * State of the listeners of some configurations. A client counts once.
+     * The delivery state of some configurations. Each client is counted only once.
      *
-     * @param onGray those that are not lagging, and have a gray release
-     * @param heldByGray listeners whose gray release differs from the formal version
-     * @param lagging one configuration of each client that lacks a content
-     * @param silentNodes nodes whose listeners are unknown
+     * @param onGray the number of up-to-date clients that use a gray release
+     * @param heldByGray the number of up-to-date clients whose gray release differs from the formal
+     *     version
+     * @param lagging one outdated listener for each client that is not up to date
+     * @param silentNodes the nodes that did not answer, so that their listeners are unknown
      */
     public record Delivery(
             int listeners,
@@ -62,7 +63,7 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
             for (Listener one : found.byNode().get(node)) {
                 if (one.presence() == Presence.AWAY
                         && elsewhere.merge(one.origin(), -1, Integer::sum) >= 0) {
-                    continue; // its next poll went to another node
+                    continue; // the client has moved to another node
                 }
                 String id = node + " " + one.client().id();
                 Optional<ConfigView> view =
@@ -96,7 +97,10 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
                 found.silent());
     }
 
-    /** Counts the listeners at all nodes but one that those nodes have not missed before. */
+    /**
+     * Counts, by origin, the polling listeners that may have come from the node {@code except}.
+     * These are the listeners that are newly waiting at any other node.
+     */
     private static Map<Origin, Integer> arrivals(Listeners found, int except) {
         Map<Origin, Integer> counts = new HashMap<>();
         for (int node = 0; node < found.byNode().size(); node++) {
@@ -109,7 +113,10 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
         return counts;
     }
 
-    /** Nodes do not tell each other the tags of listeners, so their contents have to. */
+    /**
+     * Returns the reader for a listener. Nodes do not exchange the tags of listeners, so the tag is
+     * inferred from the content that the listener has.
+     */
     private static ConfigReader reader(ConfigView view, Listener listener) {
         Optional<String> tag =
                 view.grays().stream()

@@ -24,14 +24,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Validates edits, and works out what they do to the stored configurations. Writes, change requests
- * and the preview of an import all use these rules, so they agree with each other.
+ * Validates edits, and computes their effect on the stored configurations. Direct writes, change
+ * requests and import previews all use these rules, so they give the same results.
  *
- * <p>Thread: any; never blocks.
+ * <p>The class is thread-safe and never blocks.
  */
 public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachine) {
 
-    /** Returns why the names, sizes or the gray rule of an edit are not allowed. */
+    /**
+     * Validates the names, the sizes and the gray rule of an edit. Returns the first error, if any.
+     */
     Optional<Fault> check(ConfigEdit edit, boolean acceptsBlank) {
         return validator.key(edit.key()).or(() -> checkParts(edit, acceptsBlank));
     }
@@ -71,8 +73,8 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
     }
 
     /**
-     * Checks a rule and the number of gray releases. That limit is checked here, because the state
-     * machine must still replay old logs that exceed it.
+     * Validates a gray rule and the limit on the number of gray releases. The state machine cannot
+     * check that limit, because it must still replay old logs that exceed it.
      */
     Optional<Fault> checkGray(ConfigKey key, GrayRelease.Rule rule) {
         Optional<Fault> ofRule =
@@ -87,10 +89,10 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
     }
 
     /**
-     * Returns the edit that applies a patch to {@code base}. Its condition is the condition of the
-     * patch.
+     * Returns the edit that results from applying a patch to {@code base}. The edit keeps the
+     * condition of the patch.
      *
-     * <p>Fails: throws {@code NotFound} if there is no base and the patch has no text.
+     * <p>Throws a {@code NotFound} fault if there is no base and the patch has no text.
      */
     Replace apply(Patch patch, Optional<Version> base) {
         ConfigKey key = patch.key();
@@ -126,8 +128,8 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
     }
 
     /**
-     * Returns the data key of the version that has this text. Clients could not decrypt another
-     * text with that key.
+     * Returns the data key of the stored version that has this text, or an empty string. A data key
+     * is reused only for the same text, because clients could not decrypt any other text with it.
      */
     private String dataKey(ConfigKey key, String text, Optional<ConfigContent> base) {
         return Stream.concat(
@@ -139,10 +141,10 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
     }
 
     /**
-     * Returns edits that have the same effect on the current state, and that each correspond to one
-     * command. Each gray release of a removed configuration gets its own {@link StopGray}.
+     * Expands an edit into equivalent edits that each correspond to one command. Each gray release
+     * of a removed configuration gets its own {@link StopGray}.
      *
-     * @param checksMetadata whether all members can read a condition on metadata
+     * @param checksMetadata whether all members support conditions on metadata
      */
     Stream<Resolved> resolve(ConfigEdit edit, boolean checksMetadata) {
         return switch (edit) {
@@ -160,7 +162,8 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
 
     private Replace resolve(Replace edit, boolean checksMetadata) {
         String type =
-                edit.gray().isPresent() && edit.type().isEmpty() // golden 41-config-v2/get-tag
+                // as in Nacos (golden 41-config-v2/get-tag)
+                edit.gray().isPresent() && edit.type().isEmpty()
                         ? formal(edit.key()).map(one -> one.content().type()).orElse("")
                         : edit.type();
         return new Replace(
@@ -182,8 +185,8 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
     }
 
     /**
-     * Applies a patch to the stored version, on the condition that the parts which it keeps do not
-     * change meanwhile.
+     * Applies a patch to the stored version. The result has the condition that no concurrent write
+     * changes the fields that the patch keeps.
      */
     private Replace applyToStored(Patch patch) {
         Optional<Version> base = stateMachine.findConclusively(() -> formal(patch.key()));
@@ -209,8 +212,8 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
     }
 
     /**
-     * Returns where the content of an edit does not parse. A content that is stored already is not
-     * checked again.
+     * Returns the syntax error in the content of an edit, if there is one. A content that is
+     * already stored is not checked again.
      */
     Optional<SyntaxProblem> syntaxProblem(Replace edit) {
         ConfigContent content = edit.content();
@@ -221,8 +224,8 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
 
     /**
      * Decrypts a text that a node has encrypted for this same configuration, such as a version from
-     * the folder {@code set-aside}. Returns any other text unchanged, so that a user cannot have
-     * the secret of another configuration decrypted.
+     * the folder {@code set-aside}. Any other text is returned unchanged, so that a user cannot
+     * decrypt the secret of another configuration.
      */
     private String inClear(ConfigKey key, String text) {
         if (!key.isCipher()) {

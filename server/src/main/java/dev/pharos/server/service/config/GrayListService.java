@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Finds configurations that have gray releases, also those that have no formal version.
+ * Finds configurations that have gray releases, even if they have no formal version.
  *
- * <p>Fails: while the node catches up. Thread: any; never blocks.
+ * <p>Searches fail until this node has caught up. The class is thread-safe and never blocks.
  */
 public record GrayListService(ConfigStateMachine stateMachine, AccessControl access) {
     /** Returns the configurations whose names match the search, and which the caller may read. */

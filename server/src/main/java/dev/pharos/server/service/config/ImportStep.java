@@ -3,24 +3,24 @@ package dev.pharos.server.service.config;
 import java.util.Optional;
 
 /**
- * What an import would do with one entry.
+ * Describes what an import would do with one entry.
  *
- * @param reason why it would not be stored; empty if it would
- * @param edit present for {@code CREATE} and {@code OVERWRITE}
+ * @param reason the reason why the entry would not be stored, or an empty string
+ * @param edit the edit to write, which is present only for {@code CREATE} and {@code OVERWRITE}
  */
 public record ImportStep(
         String group, String dataId, Action action, String reason, Optional<ProposedEdit> edit) {
-    /** Handling of an entry. */
+    /** The action that an import takes for an entry. */
     public enum Action {
         CREATE,
         OVERWRITE,
-        /** It is stored, but equals what is there. */
+        /** The entry is equal to the existing configuration, so storing it changes nothing. */
         UNCHANGED,
-        /** It exists, and stays. */
+        /** The configuration already exists and is left unchanged. */
         SKIP,
-        /** It exists, and ends the import. */
+        /** The configuration already exists, so the import stops at this entry. */
         STOP,
-        /** It follows the entry that ends the import. */
+        /** The import stops before it reaches this entry. */
         UNREACHED,
         REFUSE
     }

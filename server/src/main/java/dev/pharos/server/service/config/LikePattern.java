@@ -2,9 +2,12 @@ package dev.pharos.server.service.config;
 
 import java.util.List;
 
-/** Pattern of SQL's LIKE, with {@code *} as another form of {@code %}. */
+/** A pattern like in SQL's LIKE, in which {@code *} means the same as {@code %}. */
 final class LikePattern {
-    /** Text between the wildcards for any length; {@code _} in it matches any character. */
+    /**
+     * The parts of the pattern between the {@code *} and {@code %} wildcards. In a part, {@code _}
+     * matches any single character.
+     */
     private final List<String> parts;
 
     LikePattern(String pattern) {

@@ -5,17 +5,20 @@ import dev.pharos.core.model.Namespace;
 import java.util.Optional;
 
 /**
- * Configuration that a client listens to, spelt as in its request. Responses must use the same
- * spelling, or the client does not find its listener.
+ * A configuration that a client listens to, with its names exactly as the client sent them.
+ * Responses must use the same spelling, or the client does not find its listener.
  *
- * @param tenant the namespace; absent if the client did not send it
- * @param md5 of the content that the client has; empty if it has none
+ * @param tenant the namespace, or empty if the client did not send it
+ * @param md5 the md5 of the client's content, or an empty string if the client has no content
  */
 public record ListenedConfig(String dataId, String group, Optional<String> tenant, String md5) {
-    /** Exceeds the length of all valid names with an md5. */
+    /** The limit for {@link #length}. All valid names fit into it, together with an md5. */
     public static final int LENGTH_MAX = 640;
 
-    /** Interns the texts, because thousands of clients listen to the same configurations. */
+    /**
+     * Creates an entry with interned strings, because thousands of clients listen to the same
+     * configurations.
+     */
     public static ListenedConfig of(
             String dataId, String group, Optional<String> tenant, String md5) {
         return new ListenedConfig(
@@ -26,7 +29,7 @@ public record ListenedConfig(String dataId, String group, Optional<String> tenan
         return new ConfigKey(Namespace.of(tenant.orElse("")), group, dataId);
     }
 
-    /** Unit: characters. */
+    /** Returns the total number of characters in the names and the md5. */
     public int length() {
         return dataId.length() + group.length() + tenant.orElse("").length() + md5.length();
     }

@@ -2,16 +2,22 @@ package dev.pharos.server.service.config;
 
 import dev.pharos.core.config.ConfigMetadata;
 
-/** The tag that names an MCP server on the configuration with its versions. */
+/**
+ * The tag that holds the name of an MCP server. It is set on the configuration that lists the
+ * server's versions.
+ */
 public final class McpNameTag {
     public static final String PREFIX = "mcpServerName=";
 
-    /** Length of the column for a tag. */
+    /** The length of the database column for tags. */
     private static final int COLUMN_MAX = 128;
 
     private McpNameTag() {}
 
-    /** Returns the metadata as the limits apply to it: a server's name may exceed a user's tag. */
+    /**
+     * Returns the metadata without the server's name, for validation. A server's name may be longer
+     * than the limit for ordinary tags.
+     */
     static ConfigMetadata withoutServerName(ConfigMetadata metadata) {
         return new ConfigMetadata(
                 metadata.app(),

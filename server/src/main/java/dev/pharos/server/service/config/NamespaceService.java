@@ -21,10 +21,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /**
- * Manages namespaces. Writes to a namespace work even if it was never created.
+ * Manages namespaces. Clients can write to a namespace even if it was never created.
  *
- * <p>Fails: every stage with {@code FaultException}; methods that only read throw it until this
- * node has caught up. Thread: any; never blocks.
+ * <p>Errors are reported as a {@code FaultException}, which fails the returned stage or is thrown
+ * by methods without a stage. Reads fail until this node has caught up. The class is thread-safe
+ * and never blocks.
  */
 public record NamespaceService(
         NodeRuntime runtime,
@@ -36,7 +37,7 @@ public record NamespaceService(
     private static final int NAME_MAX = 256;
     private static final int DESC_MAX = 256;
 
-    /** Returns the created namespaces, ordered by id; without the public one. */
+    /** Returns the created namespaces, ordered by id. The public namespace is not included. */
     public List<NamespaceDefinition> namespaces() {
         stateMachine.requireCaughtUp();
         return listed().toList();
@@ -49,12 +50,14 @@ public record NamespaceService(
                                 .findFirst());
     }
 
-    /** Returns the public namespace, and then the created ones by id. */
+    /**
+     * Returns the public namespace, followed by the created namespaces in the order of their ids.
+     */
     public List<NamespaceDefinition> all() {
         return Stream.concat(Stream.of(PUBLIC), namespaces().stream()).toList();
     }
 
-    /** Finds a created namespace or the public one. */
+    /** Finds a created namespace or the public namespace. */
     public Optional<NamespaceDefinition> findAny(Namespace namespace) {
         return namespace.isPublic() ? Optional.of(PUBLIC) : find(namespace);
     }
@@ -66,9 +69,10 @@ public record NamespaceService(
     }
 
     /**
-     * Creates a namespace. A random id replaces one that is blank or invalid in configuration keys.
-     * Source: Nacos 1.1.3, which always generated the id (golden 30-console-v1/create-long-id-129).
-     * If the namespace is waiting for its removal, it stays.
+     * Creates a namespace. If its removal is still pending, the removal is cancelled.
+     *
+     * <p>A blank or invalid id is replaced by a random id. Nacos 1.1.3 always generated the id
+     * (golden 30-console-v1/create-long-id-129).
      */
     public CompletionStage<Void> create(Caller caller, String id, String name, String desc) {
         writer.access().requireAdmin(caller, "namespaces");
@@ -95,8 +99,8 @@ public record NamespaceService(
     }
 
     /**
-     * Removes a namespace; no effect if there is none. A namespace that still has configurations or
-     * services stays listed, and is removed once the last of them is gone.
+     * Removes a namespace, and succeeds if it does not exist. A namespace that still has
+     * configurations or services stays listed, and is removed when it becomes empty.
      */
     public CompletionStage<Void> remove(Caller caller, Namespace namespace) {
         writer.access().requireAdmin(caller, "namespaces");
@@ -106,7 +110,7 @@ public record NamespaceService(
                     new Fault.FailedPrecondition(
                             Fault.Topic.NAMESPACE,
                             namespace.id(),
-                            "it is protected; end its protection first"));
+                            "it is protected; turn off its protection first"));
         }
         RemoveNamespace remove = new RemoveNamespace(namespace, runtime.millis());
         Optional<NamespaceDefinition> definition = definition(namespace);
@@ -140,7 +144,7 @@ public record NamespaceService(
                         });
     }
 
-    /** Returns the created namespaces without those that are removed and empty. */
+    /** Returns the created namespaces, except for empty namespaces whose removal was requested. */
     private Stream<NamespaceDefinition> listed() {
         return stateMachine.namespaces().stream()
                 .filter(one -> !one.removed() || !isEmpty(one.namespace()));
@@ -174,8 +178,8 @@ public record NamespaceService(
     }
 
     /**
-     * Refuses an id that may be mistyped. Fails: {@code NotFound} if it is neither created nor in
-     * use.
+     * Throws a {@code NotFound} fault if a namespace is empty and was never created, because its id
+     * is probably mistyped.
      */
     public void requireKnown(Namespace namespace) {
         if (isEmpty(namespace)) {
@@ -183,7 +187,10 @@ public record NamespaceService(
         }
     }
 
-    /** Returns the namespace with an id, also the public one. Fails: {@code NotFound}. */
+    /**
+     * Returns the namespace with this id, which may be the public namespace. Throws a {@code
+     * NotFound} fault if it does not exist.
+     */
     public NamespaceDefinition get(String id) {
         return findAny(Namespace.of(id))
                 .orElseThrow(

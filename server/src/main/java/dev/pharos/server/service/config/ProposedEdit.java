@@ -5,20 +5,18 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import java.util.Optional;
 
-/**
- * An edit that is allowed in a change request. {@link ChangePlanner} works out what it will change.
- */
+/** An edit that is allowed in a change request. {@link ChangePlanner} computes its effect. */
 public sealed interface ProposedEdit
         permits ConfigEdit.Patch, ConfigEdit.Remove, ConfigEdit.Keep, ProposedEdit.Copy {
     ConfigKey key();
 
-    /** Returns the condition of a compare-and-set; absent for an unconditional edit. */
+    /** Returns the condition of a compare-and-set, or empty for an unconditional edit. */
     Optional<Expected> expected();
 
     /**
-     * Makes the formal version equal to the configuration of the same name in another namespace.
+     * Copies the formal version from the configuration with the same name in another namespace.
      *
-     * @param md5 that the source must have
+     * @param md5 the md5 that the source must have
      */
     record Copy(ConfigKey key, Namespace from, Optional<String> md5, Optional<Expected> expected)
             implements ProposedEdit {}

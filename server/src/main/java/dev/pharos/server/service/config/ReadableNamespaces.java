@@ -7,11 +7,14 @@ import dev.pharos.server.spi.Caller;
 import java.util.List;
 import java.util.function.Function;
 
-/** Checks the namespaces that a caller names, so that a mistyped one is not shown as empty. */
+/**
+ * Validates the namespaces in a request, so that a mistyped id gives an error instead of an empty
+ * result.
+ */
 record ReadableNamespaces(NamespaceService namespaces, AccessControl access) {
     /**
-     * Fails: throws {@code Denied} if the caller may read no configuration there; then {@code
-     * NotFound} if the namespace was not created and is empty.
+     * Throws a {@code Denied} fault if the caller may read no configuration in the namespace.
+     * Otherwise throws a {@code NotFound} fault if the namespace is empty and was never created.
      */
     void require(Caller caller, Namespace namespace) {
         List<Resource> _ =

@@ -14,11 +14,11 @@ import java.util.RandomAccess;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Searches configurations, and caches results until something changes in their namespace, so that
- * further pages of a result need no new search.
+ * Searches configurations, and caches each result until its namespace changes. So further pages of
+ * a result need no new search.
  *
- * <p>Limit: {@value #CACHED_MAX} results, and the data ids of as many namespaces; dropped when
- * memory is short. Thread: any.
+ * <p>It caches up to {@value #CACHED_MAX} results and the same number of data id indexes, and drops
+ * them when memory is low. The class is thread-safe.
  */
 final class SearchCache {
     private static final int CACHED_MAX = 16;
@@ -90,7 +90,10 @@ final class SearchCache {
         return made;
     }
 
-    /** Looks configurations up when they are read, so that a page costs only the page. */
+    /**
+     * A list that looks up each configuration only when it is accessed, so that reading one page of
+     * a large result is cheap.
+     */
     private static final class ConfigsById extends AbstractList<Configuration>
             implements RandomAccess {
         private final ImmutableTreeMap<Long, Configuration> all;

@@ -18,13 +18,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds a text or a key in the data ids and contents of all namespaces. It scans the formal
- * versions where they are, since an index would take as much memory again.
+ * Searches the data ids and contents of all namespaces for a text or a property key. It scans the
+ * formal versions directly, because an index would double the memory use.
  *
- * <p>Fails: as {@link ConfigService}. Thread: any but an event loop; may read all contents.
+ * <p>Errors are reported as in {@link ConfigService}. The class is thread-safe. Do not call it on
+ * an event loop, because it may scan all contents.
  */
 public final class TextSearchService {
-    /** Unit: characters. That of the longest data id. */
+    /**
+     * The maximum length of a search text in characters, which equals the maximum length of a data
+     * id.
+     */
     private static final int TEXT_MAX = 256;
 
     private final ReadableNamespaces namespaces;
@@ -92,7 +96,10 @@ public final class TextSearchService {
                 isPlain(config) ? search.lines(config.content().text()) : Lines.NONE);
     }
 
-    /** A match in cipher text would be chance, and a matching line would show a secret. */
+    /**
+     * Returns whether a content is unencrypted and may be searched. A match in cipher text would be
+     * meaningless, and a match in decrypted text would show a secret.
+     */
     private static boolean isPlain(Configuration config) {
         return !config.key().isCipher() && config.content().encryptedKey().isEmpty();
     }

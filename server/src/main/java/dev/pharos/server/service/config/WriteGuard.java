@@ -6,7 +6,10 @@ import dev.pharos.server.spi.Caller;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Decides who may change a configuration without a change request. Thread: any; never blocks. */
+/**
+ * Decides who may change a configuration without a change request. Implementations are thread-safe
+ * and never block.
+ */
 public interface WriteGuard {
 
     /** Protects no namespace. */
@@ -14,18 +17,22 @@ public interface WriteGuard {
 
     boolean isProtected(Namespace namespace);
 
-    /** Returns whether direct writes in a namespace must have contents that parse. */
+    /** Returns whether a namespace rejects direct writes whose content has a syntax error. */
     default boolean checksSyntax(Namespace namespace) {
         return false;
     }
 
-    /** Returns the caller, with the user that admits it. Fails: {@code Denied}, thrown. */
+    /**
+     * Checks that the caller may write directly, and throws a {@code Denied} fault otherwise.
+     * Returns the caller with its logged-in user filled in.
+     */
     default Caller admit(Caller caller, ConfigKey key) {
         return caller;
     }
 
     /**
-     * Completes once this node knows the safeguards of all namespaces. Fails: as the log's barrier.
+     * Completes when this node knows the safeguards of all namespaces. It fails if the log's
+     * barrier fails.
      */
     default CompletionStage<Void> ready() {
         return CompletableFuture.completedStage(null);

@@ -1,4 +1,4 @@
-/** The use cases of configurations, and of the namespaces and capacities that hold them. */
+/** The use cases of configurations, namespaces and capacities. */
 @NullMarked
 package dev.pharos.server.service.config;
 

@@ -15,11 +15,11 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Key that encrypts contents with AES-256-GCM. A stored text is {@code pharos-aes-gcm:ID:} and
- * then, in Base64, the nonce, the cipher text and the tag.
+ * A key that encrypts contents with AES-256-GCM. A stored text consists of {@code
+ * pharos-aes-gcm:ID:}, followed by the nonce, the cipher text and the tag in Base64.
  *
- * <p>The nonce is an HMAC of name and text. So one version has one stored form wherever it is kept,
- * and the comparisons of stores by md5 hold. Thread: any.
+ * <p>The nonce is an HMAC of the configuration's name and text. So a version always encrypts to the
+ * same stored text, and stores can be compared by md5. The class is thread-safe.
  */
 final class ContentKey {
     static final int BYTES = 32;
@@ -40,7 +40,9 @@ final class ContentKey {
         this.forNonces = hmac(secret, "nonce");
     }
 
-    /** Returns the id of the key that a stored text needs; empty for clear text. */
+    /**
+     * Returns the id of the key that decrypts a stored text, or empty if the text is not encrypted.
+     */
     static Optional<String> idOf(String stored) {
         return stored.startsWith(PREFIX) && stored.startsWith(":", HEADER_LENGTH - 1)
                 ? Optional.of(stored.substring(PREFIX.length(), HEADER_LENGTH - 1))
@@ -62,11 +64,11 @@ final class ContentKey {
                             .array();
             return PREFIX + id + ":" + Base64.getEncoder().encodeToString(whole);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has AES-GCM", e);
+            throw new IllegalStateException("this Java runtime cannot encrypt with AES-GCM", e);
         }
     }
 
-    /** Returns the clear text; empty if the stored one is damaged. */
+    /** Returns the decrypted text, or empty if the stored text is damaged. */
     Optional<String> decrypt(String stored) {
         try {
             byte[] whole = Base64.getDecoder().decode(stored.substring(HEADER_LENGTH).strip());
@@ -94,7 +96,7 @@ final class ContentKey {
             mac.init(new SecretKeySpec(key, "HmacSHA256"));
             return mac.doFinal(text.getBytes(UTF_8));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has HMAC-SHA256", e);
+            throw new IllegalStateException("this Java runtime does not support HMAC-SHA256", e);
         }
     }
 }

@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** One pass over a store, which gives all contents the form of one key. Thread: one; blocks. */
+/**
+ * One pass over a store that encrypts all secret contents with the given key, or decrypts them. It
+ * is not thread-safe, and it blocks the caller.
+ */
 final class Conversion {
     private static final int BATCH_MAX = 200;
     private static final long BATCH_BYTES_MAX = 2 << 20;
@@ -26,21 +29,31 @@ final class Conversion {
     private long batchBytes;
     private int replaced;
 
-    /** {@code key}: its id; empty for clear text. */
+    /**
+     * Creates a conversion.
+     *
+     * @param key the id of the key to encrypt with, or an empty string to decrypt
+     */
     Conversion(ContentStore store, KeyFile keys, String key) {
         this.store = store;
         this.keys = keys;
         this.key = key;
     }
 
-    /** Returns the number of contents that it has replaced. Fails: as the store. */
+    /**
+     * Runs the conversion, and returns the number of replaced contents. Errors of the store are
+     * passed on.
+     */
     int run() {
         store.forEach(this::convert);
         flush();
         return replaced;
     }
 
-    /** Returns the configurations with a version that is unreadable or too large. */
+    /**
+     * Returns the configurations that were not fully converted, because a version is unreadable or
+     * too large.
+     */
     Set<ConfigKey> leftOut() {
         return leftOut;
     }
@@ -51,8 +64,9 @@ final class Conversion {
             leftOut.add(name);
             return;
         }
-        // A text that a client has encrypted stays. If a version without a data key has the same
-        // text, both get replaced, and both have to stay so.
+        // Skip a text that a client has encrypted itself. If such a text was replaced earlier,
+        // because a version without a data key had the same text, it is converted like any other
+        // text.
         if (ContentKey.idOf(stored.text()).isEmpty() && !stored.encryptedKey().isEmpty()) {
             return;
         }

@@ -32,8 +32,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /**
- * Log that encrypts the contents in the commands of callers, so that no store ever sees them in
- * clear. Conditions on an md5 are translated to that of the stored text.
+ * A log that encrypts the secret contents in commands before it appends them, so that no store ever
+ * sees the clear text. A condition on the md5 of the clear text is translated to the md5 of the
+ * stored text.
  */
 public record EncryptingLog(
         CommandLog log,
@@ -67,7 +68,10 @@ public record EncryptingLog(
         log.close();
     }
 
-    /** A node that is behind could not translate the md5 of a newer version. */
+    /**
+     * Encrypts and appends a command. If the command has a condition, this node catches up first,
+     * because it could not translate the md5 of a version that it does not have yet.
+     */
     private CompletionStage<ConfigOutcome> appendConfig(ConfigCommand command) {
         boolean hasCondition =
                 !(command instanceof Publish publish) || publish.expected().isPresent();
@@ -119,12 +123,13 @@ public record EncryptingLog(
             return content;
         }
         if (ContentKey.idOf(content.text()).isPresent()) {
-            // The node would decrypt it, for a user who may have no right to the original.
+            // Refuse encrypted text. The node would decrypt it for a user who may not read the
+            // original.
             throw FaultException.invalid(
                     "content of " + key,
-                    "a text that a node has encrypted",
-                    "its clear text; the encrypted form is only accepted under its original"
-                            + " namespace, group and data ID, by a node that has its key");
+                    "a text that Pharos has encrypted",
+                    "the clear text; an encrypted text is accepted only under its original"
+                            + " namespace, group and data ID, and only by a node that has its key");
         }
         return KeyFile.isSecretInClear(key, content)
                 ? keys.encrypt(keyFor(key), key, content)
@@ -133,8 +138,8 @@ public record EncryptingLog(
 
     /**
      * Returns the id of the key for new contents. If the cluster has lost its log, its database may
-     * still have encrypted contents. New contents then get the same key, so that the encryption
-     * does not end unnoticed.
+     * still have encrypted contents. New contents then get the same key, so that encryption is not
+     * silently turned off.
      */
     private String keyFor(ConfigKey key) {
         EncryptionView view = encryption.view();

@@ -23,10 +23,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Starts and stops the encryption; {@link EncryptionWorker} then converts what is stored.
+ * Turns encryption on and off. {@link EncryptionWorker} then converts the stored contents.
  *
- * <p>Fails: throws {@code FaultException}; {@code Denied} for all but administrators. Thread: any;
- * blocks.
+ * <p>Errors are thrown as a {@code FaultException}, with {@code Denied} if the caller is not an
+ * administrator. The class is thread-safe, and its methods block.
  */
 public record EncryptionService(
         NodeRuntime runtime,
@@ -45,7 +45,10 @@ public record EncryptionService(
         return state.view();
     }
 
-    /** Encrypts with the newest key of this node, also what another key has encrypted. */
+    /**
+     * Starts encrypting with the newest key of this node. Contents that are encrypted with an older
+     * key are re-encrypted.
+     */
     public EncryptionView start(Caller caller) {
         requireKeys(caller);
         String key = keys.ids().getLast();
@@ -58,12 +61,12 @@ public record EncryptionService(
                             + key
                             + " is not in the key file of "
                             + String.join(", ", lacking)
-                            + "; give all nodes the same file");
+                            + "; copy the same key file to all nodes");
         }
         return begin(caller, key);
     }
 
-    /** Stores all contents in clear again. */
+    /** Turns encryption off, so that all contents are stored as clear text again. */
     public EncryptionView stop(Caller caller) {
         requireKeys(caller);
         survey(caller);
@@ -71,8 +74,8 @@ public record EncryptionService(
     }
 
     /**
-     * Returns the configurations that are not stored in the form of the last conversion, as after a
-     * change by SQL.
+     * Returns the configurations whose stored form does not match the current encryption setting,
+     * for example after a change by SQL.
      */
     public List<ConfigKey> unconverted(EncryptionView view) {
         return configs.storedCiphers().values().stream()
@@ -102,22 +105,24 @@ public record EncryptionService(
         commands.access().requireAdmin(caller, WHAT);
         if (!keys.isSet()) {
             throw refusal(
-                    "this node has no keys; make a file with pharos encryption new-key, and"
-                            + " name it in pharos.encryption.key-file of all nodes, which"
-                            + " takes a restart");
+                    "this node has no keys; create a key file with pharos encryption new-key, set"
+                            + " pharos.encryption.key-file on all nodes, and restart them");
         }
-        // The worker reads the file too, and only it tells the state machine of new keys.
+        // Read a separate copy. Only the worker may load new keys, because it passes them on to the
+        // state machine.
         KeyFile now = keys.readAgain();
         if (now.problem().isPresent()) {
             throw refusal(now.problem().get());
         }
         awaitUntil(() -> keys.ids().equals(now.ids()));
         if (keys.ids().isEmpty()) {
-            throw refusal("the key file is not read yet; try again");
+            throw refusal("the key file has not been read yet; try again");
         }
     }
 
-    /** Returns the state once all nodes have named their keys. */
+    /**
+     * Asks all nodes to report their keys, waits for the reports, and returns the resulting state.
+     */
     private EncryptionView survey(Caller caller) {
         await(commands.append(caller, new EncryptionCommand.Survey()));
         awaitUntil(() -> silentNodes(state.view()).isEmpty());
@@ -125,7 +130,7 @@ public record EncryptionService(
         List<String> silent = silentNodes(view);
         if (!silent.isEmpty()) {
             throw refusal(
-                    "all nodes have to run with pharos.encryption.key-file, and there is no"
+                    "all nodes must be running with pharos.encryption.key-file set, but there is no"
                             + " answer from "
                             + String.join(", ", silent));
         }

@@ -20,18 +20,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Does the part of this node in a conversion. Every node reports in each round; once all have, the
- * leader does the work of the phase and begins the next. All is in the log, so a new leader goes
- * on.
+ * Runs this node's part of a conversion, which encrypts or decrypts the stored contents.
  *
- * <p>Thread: one step at a time; blocks.
+ * <p>Every node sends a report in each round. When all nodes have reported, the leader does the
+ * work of the current phase and starts the next phase. The progress is in the replicated log, so a
+ * new leader can continue. Steps run one at a time, and may block.
  */
 public final class EncryptionWorker implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EncryptionWorker.class);
     private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(3);
 
-    /** Passes after which something that still writes the former form is reported. */
+    /**
+     * The maximum number of passes. If unconverted contents still arrive after that, an error is
+     * reported.
+     */
     private static final int PASSES_MAX = 5;
 
     private final EncryptionService service;
@@ -74,7 +77,9 @@ public final class EncryptionWorker implements AutoCloseable {
         } catch (FaultException e) {
             if (!closed && !e.fault().message().equals(lastFailure)) {
                 lastFailure = e.fault().message();
-                LOG.warn("the conversion of encrypted contents waits: {}", lastFailure);
+                LOG.warn(
+                        "the conversion of encrypted contents is blocked and will be retried: {}",
+                        lastFailure);
             }
             return false;
         }
@@ -82,7 +87,7 @@ public final class EncryptionWorker implements AutoCloseable {
 
     private void step() {
         if (service.keys().read()) {
-            LOG.info("keys for encrypted contents: {}", service.keys().ids());
+            LOG.info("loaded the encryption keys {}", service.keys().ids());
             await(service.configs().decryptWith(service.keys()));
         }
         EncryptionView view = service.state().view();
@@ -104,7 +109,9 @@ public final class EncryptionWorker implements AutoCloseable {
     private void lead(EncryptionView view) {
         if (view.phase() == Phase.ERASING) {
             append(new Advance(view.round(), Phase.DONE, view.trouble()));
-            LOG.info("the conversion is done key={}", view.key().isEmpty() ? "none" : view.key());
+            LOG.info(
+                    "finished converting the cipher- configurations key={}",
+                    view.key().isEmpty() ? "none" : view.key());
         } else if (view.phase() == Phase.CONVERTING) {
             try {
                 append(new Advance(view.round(), Phase.ERASING, convert(view.key())));
@@ -118,7 +125,8 @@ public final class EncryptionWorker implements AutoCloseable {
     }
 
     /**
-     * Converts until nothing is left, since versions move between stores. Returns what is left out.
+     * Converts all stores, and repeats until a pass finds nothing to convert, because versions can
+     * move between stores. Returns a message about the skipped configurations, or an empty string.
      */
     private String convert(String key) {
         for (int pass = 0; pass < PASSES_MAX; pass++) {
@@ -132,16 +140,17 @@ public final class EncryptionWorker implements AutoCloseable {
             if (replaced == 0) {
                 return leftOut.isEmpty()
                         ? ""
-                        : "versions that are damaged, too large or without their key"
-                                + " stay as they were: "
+                        : "some versions were not converted, because they are damaged or too large,"
+                                + " or their key is missing: "
                                 + ConfigKey.brief(List.copyOf(leftOut))
-                                + "; add the key, or publish them again and wait until the"
-                                + " history has dropped those versions; then repeat the command";
+                                + ". Add the missing key, or publish these configurations again and"
+                                + " wait until the old versions leave the history. Then repeat the"
+                                + " command";
             }
-            LOG.info("converted contents={}", replaced);
+            LOG.info("converted a batch of cipher- configurations contents={}", replaced);
         }
         throw FaultException.unavailable(
-                "contents keep arriving in the former form",
+                "another program keeps writing unconverted contents",
                 "stop any Nacos or SQL job that writes cipher- configurations");
     }
 

@@ -21,8 +21,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Keys of this node. Their file has one on each line, as 32 bytes in Base64, the newest last; a
- * {@code #} begins a comment. Thread: any.
+ * The encryption keys of this node. The key file has one key on each line, as 32 bytes in Base64,
+ * with the newest key last. A {@code #} starts a comment.
+ *
+ * <p>The class is thread-safe.
  */
 public final class KeyFile implements Decryption {
     private static final int FILE_BYTES_MAX = 1 << 16;
@@ -32,12 +34,12 @@ public final class KeyFile implements Decryption {
     private volatile Optional<String> problem = Optional.empty();
     private String lastText = "";
 
-    /** Creates it without keys, until {@link #read}. */
+    /** Creates an instance that has no keys until {@link #read} is called. */
     public KeyFile(Optional<Path> path) {
         this.path = path;
     }
 
-    /** Returns the line of a new key. */
+    /** Generates a new key, as a line for the key file. */
     public static String newKey() {
         byte[] secret = new byte[ContentKey.BYTES];
         new SecureRandom().nextBytes(secret);
@@ -48,12 +50,15 @@ public final class KeyFile implements Decryption {
         return path.isPresent();
     }
 
-    /** Returns why the file cannot be used; the keys that it had before stay in use. */
+    /**
+     * Returns the reason why the file cannot be used, if any. The keys that were loaded earlier
+     * stay in use.
+     */
     public Optional<String> problem() {
         return problem;
     }
 
-    /** Returns the ids of the keys, the newest last. */
+    /** Returns the ids of the keys, oldest first. */
     public List<String> ids() {
         return keys.stream().map(ContentKey::id).toList();
     }
@@ -73,15 +78,18 @@ public final class KeyFile implements Decryption {
             problem = Optional.empty();
             return isChanged;
         } catch (NoSuchFileException _) {
-            return refuse("it does not exist");
+            return refuse("the file does not exist");
         } catch (AccessDeniedException _) {
-            return refuse("this user may not read it");
+            return refuse("the node's user has no permission to read the file");
         } catch (IOException e) {
             return refuse(String.valueOf(e.getMessage()));
         }
     }
 
-    /** Returns the keys that the file has now, without using them. Blocks. */
+    /**
+     * Reads the file into a new instance, and leaves the keys of this instance unchanged. Blocks
+     * the caller.
+     */
     KeyFile readAgain() {
         KeyFile now = new KeyFile(path);
         now.read();
@@ -93,7 +101,7 @@ public final class KeyFile implements Decryption {
         return false;
     }
 
-    /** Drops byte-order marks and the zeros of UTF-16, since keys are ASCII. */
+    /** Decodes the file as ASCII. Byte-order marks and the zero bytes of UTF-16 are dropped. */
     private static String text(byte[] bytes) {
         return new String(bytes, ISO_8859_1).replace("\0", "").replaceFirst("^[\\x80-\\xff]+", "");
     }
@@ -107,16 +115,16 @@ public final class KeyFile implements Decryption {
                 found.add(new ContentKey(Base64.getDecoder().decode(lines.get(i))));
             } else if (!lines.get(i).isEmpty()) {
                 throw new IOException(
-                        "line " + (i + 1) + " is no key (expected: 32 bytes in Base64)");
+                        "line " + (i + 1) + " is not a valid key (expected: 32 bytes in Base64)");
             }
         }
         if (found.isEmpty()) {
-            throw new IOException("it has no key");
+            throw new IOException("the file contains no key");
         }
         return List.copyOf(found);
     }
 
-    /** Returns a stored content in clear, or as unreadable. */
+    /** Decrypts a stored content. If that fails, the returned content is marked as unreadable. */
     @Override
     public ConfigContent apply(ConfigKey name, ConfigContent stored) {
         Optional<String> id = name.isCipher() ? ContentKey.idOf(stored.text()) : Optional.empty();
@@ -126,7 +134,10 @@ public final class KeyFile implements Decryption {
         Optional<ContentKey> key = find(id.get());
         if (key.isEmpty()) {
             return stored.unreadable(
-                    name + " is encrypted with the key " + id.get() + ", which this node lacks");
+                    name
+                            + " is encrypted with the key "
+                            + id.get()
+                            + ", which this node does not have");
         }
         return key.get()
                 .decrypt(stored.text())
@@ -148,7 +159,10 @@ public final class KeyFile implements Decryption {
         return md5s;
     }
 
-    /** Returns a content as it is stored with a key; as it is if the id is empty. */
+    /**
+     * Encrypts a content with the key that has this id. If the id is empty, the content is returned
+     * unchanged.
+     */
     ConfigContent encrypt(String id, ConfigKey name, ConfigContent clear) {
         if (id.isEmpty()) {
             return clear;
@@ -156,15 +170,15 @@ public final class KeyFile implements Decryption {
         Optional<ContentKey> key = find(id);
         if (key.isEmpty()) {
             throw FaultException.unavailable(
-                    name + " needs the key " + id + ", which this node lacks",
-                    "add it to the file that pharos.encryption.key-file names");
+                    name + " needs the key " + id + ", which this node does not have",
+                    "add the key to the key file (pharos.encryption.key-file)");
         }
         return clear.withText(key.get().encrypt(name, clear.text()));
     }
 
     /**
-     * Returns whether neither a client nor a node has encrypted the content of a {@code cipher-}
-     * name.
+     * Returns whether a {@code cipher-} configuration is stored as clear text, because neither a
+     * client nor a node has encrypted it.
      */
     public static boolean isSecretInClear(ConfigKey name, ConfigContent stored) {
         return name.isCipher()

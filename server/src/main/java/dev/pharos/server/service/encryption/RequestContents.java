@@ -15,7 +15,10 @@ import dev.pharos.server.spi.store.ContentStore;
 import dev.pharos.server.state.SubjectMachine;
 import java.util.function.BiConsumer;
 
-/** Contents in change requests. They are in the replicated log, which its own store erases. */
+/**
+ * Gives a conversion access to the contents in change requests. This store erases nothing itself,
+ * because the store for the replicated log erases the old entries.
+ */
 public record RequestContents(CommandLog log, SubjectMachine<?, ReviewView> requests)
         implements ContentStore {
     @Override

@@ -1,4 +1,4 @@
-/** Encryption at rest of the configurations that are named {@code cipher-…}. */
+/** Encryption at rest for configurations whose data id starts with {@code cipher-}. */
 @NullMarked
 package dev.pharos.server.service.encryption;
 

@@ -18,19 +18,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends leases and turns while this node leads. Measures each on the monotonic clock, from when it
- * first sees its number in its term, so a new leader gives every lease its whole duration again.
+ * Expires leases and the turns of waiters while this node is the leader.
  *
- * <p>Thread: one tick at a time, and none while there is no lock.
+ * <p>Each is timed on the monotonic clock, from the moment when this leader first sees its number.
+ * So after a leader change, every lease gets its full duration again. Ticks run one at a time, and
+ * only while locks exist.
  */
 final class LeaseTimer {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseTimer.class);
     private static final Duration TICK = Duration.ofMillis(100);
 
-    /** A pause of this process does not count, since renewals could not arrive in it. */
+    /**
+     * The most time that one tick can add. A longer pause of this process does not count, because
+     * no renewals could arrive during the pause.
+     */
     private static final long TICK_MAX_MILLIS = 500;
 
-    /** Time after which an expiry that has not taken effect is appended again. */
+    /** The delay before an expiry is appended again if it has not taken effect. */
     private static final long REPEAT_MILLIS = 1_000;
 
     private final NodeRuntime runtime;
@@ -47,14 +51,18 @@ final class LeaseTimer {
     private OptionalLong term = OptionalLong.empty();
     private long lastTickMillis;
 
-    /** Time that this timer has run. */
+    /** The time for which this timer has run, without long pauses. */
     private long nowMillis;
 
     private volatile boolean closed;
 
     private record Deadline(long atMillis, Lock lock) {}
 
-    /** {@code ledTerm} returns the term in which this node leads; empty if it does not. */
+    /**
+     * Creates a timer.
+     *
+     * @param ledTerm returns the current term if this node is the leader, and empty otherwise
+     */
     LeaseTimer(
             NodeRuntime runtime,
             Supplier<LockView> locks,
@@ -67,7 +75,7 @@ final class LeaseTimer {
         this.lastTickMillis = runtime.steadyMillis();
     }
 
-    /** Schedules a tick if there are locks, unless one is scheduled. Thread: any. */
+    /** Schedules a tick if locks exist and no tick is scheduled yet. Any thread may call this. */
     void wake() {
         if (!closed && !locks.get().locks().isEmpty() && isRunning.compareAndSet(false, true)) {
             runtime.after(TICK, runtime.tasks(), this::tick);
@@ -84,7 +92,7 @@ final class LeaseTimer {
             term = led;
             follow(LockView.EMPTY);
         }
-        // The view is read before the clock, so that no lease is timed from before it began.
+        // Read the view before the clock, so that the timing of a lease never starts too early.
         LockView view = locks.get();
         long steadyMillis = runtime.steadyMillis();
         nowMillis += Math.min(steadyMillis - lastTickMillis, TICK_MAX_MILLIS);
@@ -104,7 +112,8 @@ final class LeaseTimer {
                         view.locks(),
                         (_, lock) -> former.put(lock.number(), byNumber.remove(lock.number())),
                         (_, lock) -> {
-                            // A change of the queue alone leaves the number, and so the deadline.
+                            // If only the queue of waiters changed, the lock keeps its number and
+                            // its deadline.
                             Deadline kept = former.remove(lock.number());
                             schedule(
                                     kept == null
@@ -140,7 +149,7 @@ final class LeaseTimer {
                 .ifPresent(
                         lease ->
                                 LOG.info(
-                                        "lease ran out lock={} owner={} millis={}",
+                                        "lease expired lock={} owner={} millis={}",
                                         lock.name(),
                                         lease.holder().owner(),
                                         lease.millis()));

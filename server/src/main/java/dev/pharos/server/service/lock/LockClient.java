@@ -12,12 +12,15 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/** One connection as locks see it. Divides its requests into {@link Session}s. Thread: any. */
+/**
+ * The lock state of one client connection. It divides the connection's requests into {@link
+ * Session}s. The class is thread-safe.
+ */
 public final class LockClient {
-    /** Time for which a client 3.3 waits for a response, and repeats its request. */
+    /** The time for which the Nacos 3.3 client waits for a response and retries its request. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    /** Delay of a response from which on it may come too late. */
+    /** A response that takes this long may reach the client after its timeout. */
     private static final Duration SLOW = Duration.ofSeconds(10);
 
     private final NodeRuntime runtime;
@@ -46,7 +49,10 @@ public final class LockClient {
         return connection;
     }
 
-    /** Without an owner, threads cannot be told apart, so each request is a session of its own. */
+    /**
+     * Returns the claimant for a request. A request without an owner gets its own session, because
+     * the client's threads cannot be distinguished.
+     */
     synchronized Claimant claimant(String owner) {
         return new Claimant(
                 owner,
@@ -55,14 +61,18 @@ public final class LockClient {
                         : session);
     }
 
-    /** Returns whether no request of an earlier session can be repeated in this one any more. */
+    /**
+     * Returns whether the session is so old that the client can no longer be retrying a request
+     * from an earlier session.
+     */
     synchronized boolean isSettled() {
         return runtime.steadyMillis() - sessionStartMillis > TIMEOUT.toMillis();
     }
 
     /**
-     * Sends a request that changes an owner's count. The session ends if the client may not learn
-     * the outcome, because its own count may differ from then on.
+     * Sends a request that changes how many times an owner holds a lock. If the client might not
+     * receive the outcome, a new session starts, because the client's count may then differ from
+     * the server's count.
      */
     <T> CompletionStage<T> counted(
             LockName name, String owner, Function<Claimant, CompletionStage<T>> send) {
@@ -80,7 +90,8 @@ public final class LockClient {
     }
 
     private synchronized Claimant begin(Request request) {
-        if (!pending.add(request)) { // an owner is one thread, so it has given the first one up
+        // An owner is a single thread, so a second request means that it has abandoned the first.
+        if (!pending.add(request)) {
             nextSession();
         }
         return claimant(request.owner());

@@ -20,19 +20,26 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * Takes, renews and releases locks. They belong to no namespace, so they need no permission. The
- * commands bypass {@code CommandWriter}, which would log each renewal.
+ * Acquires, renews and releases locks. Locks belong to no namespace, so they need no permission.
+ * The commands bypass {@code CommandWriter}, which would log every renewal.
  *
- * <p>Fails: {@code Invalid}, {@code TooLarge} or {@code Unavailable}, thrown; otherwise every stage
- * with {@code FaultException}. Thread: any; never blocks.
+ * <p>{@code Invalid}, {@code TooLarge} and {@code Unavailable} faults may be thrown directly. All
+ * other errors fail the returned stage with a {@code FaultException}. The class is thread-safe and
+ * never blocks.
  */
 public final class LockService implements AutoCloseable {
     private static final int TEXT_MAX = 256;
 
-    /** Time for which a request is held without a leader; client 3.3 waits 15 s. */
+    /**
+     * How long a request is retried while there is no leader. The Nacos 3.3 client waits 15 s for a
+     * response.
+     */
     private static final Duration HOLD = Duration.ofSeconds(12);
 
-    /** The same for clients without an owner, which wait 3 s. */
+    /**
+     * How long a request without an owner is retried while there is no leader. The clients that
+     * send such requests wait only 3 s.
+     */
     private static final Duration OWNERLESS_HOLD = Duration.ofMillis(1_500);
 
     private static final Duration RETRY = Duration.ofMillis(100);
@@ -44,21 +51,24 @@ public final class LockService implements AutoCloseable {
     private final LeaseTimer timer;
     private final WaiterNotifier notifier;
 
-    /** The duration of a lease for which the client names none, and the longest one. */
+    /** The default duration and the maximum duration of a lease. */
     public record Leases(Duration standard, Duration max) {}
 
     /**
-     * The cluster as locks see it.
+     * The parts of the cluster that locks need.
      *
-     * @param ledTerm returns the term in which this node leads; empty if it does not
-     * @param levelRefusal returns why the log takes no locks yet, if it does not
+     * @param ledTerm returns the current term if this node is the leader, and empty otherwise
+     * @param levelRefusal returns an error if some member does not support locks yet
      */
     public record Cluster(
             CommandLog log,
             Supplier<OptionalLong> ledTerm,
             Supplier<Optional<Fault>> levelRefusal) {}
 
-    /** A lock, and who asks for it; {@code owner} is empty for clients up to 3.2. */
+    /**
+     * A lock, together with the client and owner that request it. Nacos clients up to 3.2 send an
+     * empty {@code owner}.
+     */
     public record Claim(LockClient client, LockName name, String owner) {
         public Claim {
             if (name.key().isEmpty()) {
@@ -88,7 +98,7 @@ public final class LockService implements AutoCloseable {
         this.notifier = new WaiterNotifier(runtime, machine::view);
     }
 
-    /** Begins to time leases and to notify waiters. */
+    /** Starts timing leases and notifying waiters. */
     public void start() {
         machine.setListener(
                 (before, after) -> {
@@ -98,12 +108,20 @@ public final class LockService implements AutoCloseable {
         timer.wake();
     }
 
-    /** Opens a client; {@code onTurn} gets the lock and the owner, and must not block. */
+    /**
+     * Creates the lock state for a new connection.
+     *
+     * @param onTurn is called with the lock and the owner when it is a waiter's turn. It must not
+     *     block.
+     */
     public LockClient connect(BiConsumer<LockName, String> onTurn) {
         return new LockClient(runtime, () -> machine.view().lastNumber(), onTurn);
     }
 
-    /** Gives up a client's places in queues. If that fails, each ends when its turn has passed. */
+    /**
+     * Removes a client from all wait queues. If that fails, each queue entry expires after its turn
+     * comes.
+     */
     public void disconnect(LockClient client) {
         client.close();
         if (notifier.remove(client) && machine.view().waiters() > 0) {
@@ -111,7 +129,10 @@ public final class LockService implements AutoCloseable {
         }
     }
 
-    /** Takes a lock for a duration; a negative one means the standard. */
+    /**
+     * Acquires a lock for {@code millis} milliseconds. A negative value selects the default
+     * duration.
+     */
     public CompletionStage<LockOutcome> acquire(Claim claim, long millis, boolean waits) {
         long leaseMillis = leaseMillis(millis);
         if (waits) {
@@ -164,15 +185,22 @@ public final class LockService implements AutoCloseable {
         return OutcomeStages.applied(CompletableFuture.completedStage(outcome));
     }
 
-    /** Source: Nacos 3.3, which cuts a longer lease to the maximum too. */
+    /**
+     * Returns the duration of a lease. A longer duration is reduced to the maximum, as in Nacos
+     * 3.3.
+     */
     private long leaseMillis(long asked) {
         if (asked == 0) {
-            throw FaultException.invalid("expiredTime", "0", "milliseconds, or -1 for the default");
+            throw FaultException.invalid(
+                    "expiredTime", "0", "a positive number of milliseconds, or -1 for the default");
         }
         return Math.min(asked < 0 ? leases.standard().toMillis() : asked, leases.max().toMillis());
     }
 
-    /** Holds a request through an election: after one failure, client 3.3 never renews again. */
+    /**
+     * Appends a command, and retries it during an election. The Nacos 3.3 client would stop
+     * renewing its lease after a single failure.
+     */
     private CompletionStage<LockOutcome> append(Claim claim, LockCommand command) {
         Optional<Fault> refusal = cluster.levelRefusal().get();
         if (refusal.isPresent()) {
@@ -201,7 +229,10 @@ public final class LockService implements AutoCloseable {
                         });
     }
 
-    /** Only a renewal may be applied twice; another command is repeated if it was not started. */
+    /**
+     * Returns whether a failed command may be retried. A renewal can safely be applied twice. Any
+     * other command is retried only if it certainly was not applied.
+     */
     private static boolean isRepeatable(LockCommand command, Throwable failure) {
         return command instanceof LockCommand.Renew
                 ? StageFailures.fault(failure).isPresent()

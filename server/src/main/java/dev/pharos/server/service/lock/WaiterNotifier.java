@@ -9,15 +9,21 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Tells the waiters that are connected to this node when it is their turn. Thread: any. */
+/**
+ * Notifies the waiters that are connected to this node when it is their turn. The class is
+ * thread-safe.
+ */
 final class WaiterNotifier {
-    /** Client 3.3 loses a push that overtakes the response to its request, and then waits 60 s. */
+    /**
+     * The interval for repeating a notification. The Nacos 3.3 client loses a notification that
+     * arrives before the response to its request, and then waits 60 s.
+     */
     private static final Duration REPEAT = Duration.ofMillis(250);
 
     private final NodeRuntime runtime;
     private final Supplier<LockView> locks;
 
-    /** The clients that have ever waited, by their connection. */
+    /** The connected clients that have waited for a lock at least once, by connection id. */
     private final Map<Long, LockClient> clients = new ConcurrentHashMap<>();
 
     WaiterNotifier(NodeRuntime runtime, Supplier<LockView> locks) {
@@ -29,7 +35,7 @@ final class WaiterNotifier {
         clients.put(client.connection(), client);
     }
 
-    /** Forgets a client, and returns whether it has ever waited. */
+    /** Removes a client, and returns whether it has ever waited for a lock. */
     boolean remove(LockClient client) {
         return clients.remove(client.connection()) != null;
     }

@@ -1,4 +1,7 @@
-/** Locks of clients: their requests, the timing of leases, and notifications of waiters. */
+/**
+ * Distributed locks for clients. This package handles lock requests, expires leases and notifies
+ * waiters.
+ */
 @NullMarked
 package dev.pharos.server.service.lock;
 

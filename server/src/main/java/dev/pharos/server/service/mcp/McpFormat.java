@@ -4,18 +4,18 @@ import dev.pharos.core.model.Namespace;
 import java.util.Optional;
 
 /**
- * Converts MCP servers to and from the JSON of the configurations that they are stored in. Thread:
- * any; never blocks.
+ * Converts MCP servers to and from the JSON that is stored in their configurations. Implementations
+ * are thread-safe and never block.
  */
 public interface McpFormat {
-    /** Reads a server; empty if the text describes none. */
+    /** Parses a server. Returns empty if the text is not a valid server. */
     Optional<McpServer> server(String text);
 
     String text(McpServer server);
 
-    /** Reads a version; empty if the text describes none. */
+    /** Parses a version. Returns empty if the text is not a valid version. */
     Optional<McpSpecification> specification(Namespace namespace, String text);
 
-    /** {@code id} is that of the server. */
+    /** Returns the JSON for a version of the server with this id. */
     String text(String id, McpSpecification specification);
 }

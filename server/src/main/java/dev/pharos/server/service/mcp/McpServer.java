@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * MCP server with the list of its versions.
+ * An MCP server with the list of its versions.
  *
- * @param description JSON object with the members of the latest version
+ * @param description a JSON object with the fields of the latest version
  */
 public record McpServer(String id, String name, Versions<Version> versions, String description) {
     /**
-     * Version in the list of its server.
+     * An entry in a server's list of versions.
      *
-     * @param released when it was last published, as in {@code 2026-01-31T12:00:00Z}
+     * @param released the time of its last publication, in the form {@code 2026-01-31T12:00:00Z}
      */
     public record Version(String number, String released) implements Versions.Entry {}
 
@@ -22,24 +22,29 @@ public record McpServer(String id, String name, Versions<Version> versions, Stri
         return new McpServer(id, first.name(), Versions.of(first.version()), first.description());
     }
 
-    /** Returns the number of the version for clients that name none. */
+    /**
+     * Returns the number of the latest version, which clients get if they request no specific
+     * version.
+     */
     public String latest() {
         return versions.latest();
     }
 
-    /** Finds a version by its number. */
     public Optional<Version> version(String number) {
         return versions.find(number);
     }
 
-    /** Returns the server with a version added, or replaced if it has one with this number. */
+    /**
+     * Returns a copy of this server with a version added. An existing version with the same number
+     * is replaced.
+     */
     McpServer with(McpSpecification published, boolean isLatest) {
         Versions<Version> now = versions.with(published.version(), isLatest);
         boolean describes = now.latest().equals(published.number());
         return new McpServer(id, name, now, describes ? published.description() : description);
     }
 
-    /** Returns the server without some versions; empty if none is left. */
+    /** Returns a copy of this server without these versions, or empty if no version is left. */
     Optional<McpServer> without(List<String> numbers) {
         return versions.without(numbers).map(left -> new McpServer(id, name, left, description));
     }

@@ -26,10 +26,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Registry of MCP servers, which are kept as configurations.
+ * The registry of MCP servers, which are stored as configurations.
  *
- * <p>Fails: every stage with {@code FaultException}; methods that return none throw it. Thread:
- * any; never blocks.
+ * <p>Errors are reported as a {@code FaultException}, which fails the returned stage or is thrown
+ * by methods without a stage. The class is thread-safe and never blocks.
  */
 public final class McpService {
     private final VersionStore versions;
@@ -37,9 +37,8 @@ public final class McpService {
     private final VersionEndpoints endpoints;
     private final McpVersionWriter writer;
 
-    /** Names a server by its id, or by its name if the id is absent. */
+    /** Identifies a server by its id, or by its name if the id is absent. */
     public record Reference(Namespace namespace, Optional<String> id, Optional<String> name) {
-        /** Names a server by its name. */
         public static Reference named(Namespace namespace, String name) {
             return new Reference(namespace, Optional.empty(), Optional.of(name));
         }
@@ -51,12 +50,13 @@ public final class McpService {
     }
 
     /**
-     * Version to be published.
+     * A version to publish.
      *
-     * @param id the id that a new server gets; absent: it follows from the name
-     * @param tools JSON object with its tools; absent: an existing version keeps those it has
-     * @param resources JSON object with its resources; absent: as for the tools
-     * @param address where the server is; absent if it registers itself, or with another service
+     * @param id the id for a new server, or empty to derive the id from the name
+     * @param tools a JSON object with the tools, or empty to keep the existing tools
+     * @param resources a JSON object with the resources, or empty to keep the existing resources
+     * @param address the address of the server, or empty if the server registers itself or uses
+     *     another service
      */
     public record Publication(
             Optional<String> id,
@@ -71,9 +71,9 @@ public final class McpService {
     }
 
     /**
-     * Version as clients see it.
+     * A version of an MCP server, as it is returned to clients.
      *
-     * @param instances returns those of a service that clients can use
+     * @param instances returns the healthy and enabled instances of an endpoint service
      */
     public record Detail(
             Namespace namespace,
@@ -102,9 +102,8 @@ public final class McpService {
     }
 
     /**
-     * Returns a version; the latest if none is named.
-     *
-     * <p>Fails: {@code NotFound}.
+     * Returns a version of a server, or the latest version if {@code version} is empty. Fails with
+     * {@code NotFound} if the server or the version does not exist.
      */
     public Detail detail(Caller caller, Reference reference, Optional<String> version) {
         McpServer server = require(caller, reference);
@@ -126,9 +125,8 @@ public final class McpService {
     }
 
     /**
-     * Creates a server with its first version, and returns its id.
-     *
-     * <p>Fails: {@code FailedPrecondition} if there is one with this name.
+     * Creates a server with its first version, and returns its id. Fails with {@code
+     * FailedPrecondition} if a server with this name exists.
      */
     public CompletionStage<String> create(
             Caller caller, Namespace namespace, Publication publication) {
@@ -136,10 +134,8 @@ public final class McpService {
     }
 
     /**
-     * Publishes a new version as the latest one, and returns the id of the server, which is created
-     * if it does not exist.
-     *
-     * <p>Fails: {@code FailedPrecondition} if the version exists.
+     * Publishes a new version, marks it as the latest, and returns the id of the server. Creates
+     * the server if necessary. Fails with {@code FailedPrecondition} if the version exists.
      */
     public CompletionStage<String> release(
             Caller caller, Namespace namespace, Publication publication) {
@@ -151,7 +147,8 @@ public final class McpService {
         McpSpecification released = publication.specification();
         Optional<McpServer> known = find(caller, Reference.named(namespace, released.name()));
         if (isNew && known.isPresent() && known.get().version(released.number()).isEmpty()) {
-            return refused(Topic.MCP_SERVER, released.name(), "it exists; update it instead");
+            return refused(
+                    Topic.MCP_SERVER, released.name(), "it already exists; update it instead");
         }
         String id =
                 known.map(McpServer::id)
@@ -159,7 +156,7 @@ public final class McpService {
                         .orElseGet(() -> newId(namespace, released.name()));
         McpVersionWriter.requireName(store.server(caller, namespace, id), released.name());
         if (known.flatMap(server -> server.version(released.number())).isPresent()) {
-            return refused(Topic.MCP_VERSION, released.title(), "it exists");
+            return refused(Topic.MCP_VERSION, released.title(), "it exists already");
         }
         VersionKey key = new VersionKey(namespace, id, released.number());
         return writer.publish(publication.as(caller, key, false, true)).thenApply(_ -> id);
@@ -168,8 +165,8 @@ public final class McpService {
     /**
      * Changes a version, or adds it if it does not exist.
      *
-     * <p>Fails: {@code NotFound} if the server does not exist; {@code FailedPrecondition} if
-     * another request publishes the same version now.
+     * <p>Fails with {@code NotFound} if the server does not exist, and with {@code
+     * FailedPrecondition} if another request is publishing the same version.
      */
     public CompletionStage<Void> update(
             Caller caller, Reference reference, Publication publication, boolean isLatest) {
@@ -190,9 +187,8 @@ public final class McpService {
     }
 
     /**
-     * Removes a version, or the server with all versions if none is named.
-     *
-     * <p>Fails: {@code NotFound}.
+     * Removes a version, or the whole server if {@code version} is empty. Fails with {@code
+     * NotFound} if the server or the version does not exist.
      */
     public CompletionStage<Void> remove(
             Caller caller, Reference reference, Optional<String> version) {
@@ -215,9 +211,11 @@ public final class McpService {
     }
 
     /**
-     * Registers the address of a client for a version, or for the latest if none is named.
+     * Registers the address of a client as an endpoint of a version, or of the latest version if
+     * {@code version} is empty.
      *
-     * <p>Fails: {@code NotFound}, also if clients start the server themselves.
+     * <p>Fails with {@code NotFound} if the version does not exist, or if it is a local server,
+     * which has no endpoints.
      */
     public CompletionStage<Void> register(
             Connection connection,
@@ -227,14 +225,17 @@ public final class McpService {
         McpSpecification offered = detail(connection.caller(), reference, version).specification();
         if (offered.endpoints().isEmpty()) {
             return OutcomeStages.refused(
-                    new Fault.NotFound("service for endpoints of MCP version", offered.title()));
+                    new Fault.NotFound("endpoint service of MCP version", offered.title()));
         }
         ServiceName service = offered.endpoints().get().service();
         return endpoints.register(
                 connection, service, List.of(Instance.at(service, address.ip(), address.port())));
     }
 
-    /** Deregisters the address of a client for all versions; no effect if it is not registered. */
+    /**
+     * Deregisters the address of a client from all versions. Does nothing if the address is not
+     * registered.
+     */
     public CompletionStage<Void> deregister(
             Connection connection, Reference reference, Instance.Address address) {
         Caller caller = connection.caller();
@@ -279,8 +280,8 @@ public final class McpService {
     }
 
     /**
-     * Returns the id of a new server. It follows from the name, so that two requests cannot create
-     * two servers with the same one.
+     * Returns the id of a new server. The id is derived from the name, so that concurrent requests
+     * cannot create two servers with the same name.
      */
     private static String newId(Namespace namespace, String name) {
         return UUID.nameUUIDFromBytes((namespace.id() + '/' + name).getBytes(UTF_8)).toString();

@@ -8,11 +8,12 @@ import java.util.Optional;
 /**
  * One version of an MCP server.
  *
- * @param isRemote whether clients reach it over the network, instead of starting it themselves
- * @param endpoints where its addresses are registered; absent for a server that is not remote
- * @param toolsId data id of the configuration with its tools
- * @param resourcesId data id of the configuration with its resources
- * @param description JSON object with all members that its publisher sent
+ * @param isRemote whether clients reach the server over the network, instead of starting it
+ *     themselves
+ * @param endpoints the service where its addresses are registered, or empty for a local server
+ * @param toolsId the data id of the configuration that holds its tools
+ * @param resourcesId the data id of the configuration that holds its resources
+ * @param description a JSON object with all fields that its publisher sent
  */
 public record McpSpecification(
         String name,
@@ -23,13 +24,16 @@ public record McpSpecification(
         Optional<String> resourcesId,
         String description) {
     /**
-     * Service whose instances are the addresses of an MCP server.
+     * A service whose instances are the addresses of an MCP server.
      *
-     * @param transport {@code http} or {@code https}; empty if it is not named
+     * @param transport {@code http}, {@code https}, or an empty string if not specified
      */
     public record Endpoints(ServiceName service, String transport) {
 
-        /** Returns the service that is made for a version that names no other. */
+        /**
+         * Returns the default endpoint service of a version, which is used unless the version
+         * specifies another service.
+         */
         public static Endpoints own(
                 Namespace namespace, String name, String version, String transport) {
             return new Endpoints(
@@ -38,18 +42,20 @@ public record McpSpecification(
         }
     }
 
-    /** Returns the number of the version. */
     public String number() {
         return version.number();
     }
 
-    /** Returns the service that was made for this version; empty if it uses another, or none. */
+    /**
+     * Returns the default endpoint service of this version, or empty if the version does not use
+     * that service.
+     */
     Optional<ServiceName> ownService(Namespace namespace) {
         ServiceName own = Endpoints.own(namespace, name, number(), "").service();
         return endpoints.map(Endpoints::service).filter(own::equals);
     }
 
-    /** Returns name and version, for messages. */
+    /** Returns the version number and the server name, for use in messages. */
     String title() {
         return number() + " of " + name;
     }

@@ -12,11 +12,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Configurations that contain MCP servers, with the groups and names that Nacos 3 gives them: one
- * with the list of versions for each server, and for each version one that describes it and one
- * each with its tools and its resources.
+ * Stores MCP servers in configurations, using the same groups and data ids as Nacos 3.
  *
- * <p>Fails: as {@link VersionStore}. Thread: any; never blocks.
+ * <p>Each server has one configuration that lists its versions. Each version has up to three
+ * configurations, for its description, its tools and its resources.
+ *
+ * <p>Errors are reported as in {@link VersionStore}. The class is thread-safe and never blocks.
  */
 record McpStore(VersionStore store, McpFormat format) {
     private static final String LISTS = "mcp-server-versions";
@@ -25,10 +26,10 @@ record McpStore(VersionStore store, McpFormat format) {
 
     private static final String RESOURCES = "mcp-resources";
 
-    /** Tags by which Nacos 3 finds servers. Source: McpConfigUtils of 3.0.3. */
+    /** The tag by which Nacos 3 finds MCP servers (see McpConfigUtils in Nacos 3.0.3). */
     private static final String MCP_TAG = "nacos.internal.config=mcp";
 
-    /** Names one version of a server. */
+    /** Identifies one version of a server. */
     record VersionKey(Namespace namespace, String id, String number) {
         ConfigKey list() {
             return McpStore.list(namespace, id);
@@ -84,7 +85,10 @@ record McpStore(VersionStore store, McpFormat format) {
                 .flatMap(text -> format.specification(description.key().namespace(), text));
     }
 
-    /** Leaves out a tag that the tables cannot hold, with which Nacos has no server either. */
+    /**
+     * Returns the edit that stores a server's list of versions. The name tag is left out if the
+     * database cannot store it. Nacos cannot create a server with such a name at all.
+     */
     ConfigEdit putList(Document list, McpServer server) {
         String nameTag = McpNameTag.PREFIX + server.name();
         return list.put(
@@ -98,12 +102,14 @@ record McpStore(VersionStore store, McpFormat format) {
         return putPart(before, description.name(), format.text(key.id(), description));
     }
 
-    /** {@code name} is that of the server. */
+    /**
+     * Returns the edit that stores one part of a version. {@code name} is the name of the server.
+     */
     ConfigEdit.Replace putPart(Document before, String name, String text) {
         return before.put(text, name, List.of(MCP_TAG));
     }
 
-    /** Returns the removals of tools, resources and description of a version. */
+    /** Returns the edits that remove the tools, the resources and the description of a version. */
     List<ConfigEdit> removals(Caller caller, VersionKey key) {
         Document description = store.read(caller, key.description());
         Optional<McpSpecification> removed = specification(description);

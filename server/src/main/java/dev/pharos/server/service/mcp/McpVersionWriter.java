@@ -29,25 +29,30 @@ import java.util.concurrent.CompletionStage;
 /**
  * Publishes and removes versions of MCP servers.
  *
- * <p>A version is published in this order: its description, its tools and resources, its entry in
- * the list of its server. So readers see it once it is complete, and of two requests that publish
- * the same version at the same time, the one that comes second to the description is refused. A
- * change of an existing version that fails halfway leaves the new description with the former
- * tools, until it is repeated.
+ * <p>A publication writes the description first, then the tools and resources, and finally the
+ * entry in the server's list of versions. So readers see a new version only when it is complete. If
+ * two requests publish the same version at the same time, the second to write the description is
+ * refused. If an update of an existing version fails halfway, the version has the new description
+ * and the old tools until the update is retried.
  *
- * <p>Fails: every stage with {@code FaultException}. Thread: any; never blocks.
+ * <p>Errors fail the returned stage with a {@code FaultException}. The class is thread-safe and
+ * never blocks.
  */
 record McpVersionWriter(
         VersionStore versions, AccessControl access, McpStore store, VersionEndpoints endpoints) {
-    /** Time after which a description that is in no list was left by an interrupted request. */
+    /**
+     * If a description is this old and its version is still not listed, the request that wrote it
+     * counts as interrupted.
+     */
     private static final Duration INTERRUPTED = Duration.ofSeconds(10);
 
     /**
      * A publication in progress.
      *
-     * @param tools absent, like the resources: an existing version keeps its own
-     * @param isListed whether the version exists
-     * @param isLatest whether it becomes the latest one
+     * @param tools the new tools, or empty to keep the existing tools
+     * @param resources the new resources, or empty to keep the existing resources
+     * @param isListed whether the version already exists
+     * @param isLatest whether the version becomes the latest version
      */
     record Change(
             Caller caller,
@@ -59,7 +64,10 @@ record McpVersionWriter(
             boolean isListed,
             boolean isLatest) {}
 
-    /** Fails: {@code FailedPrecondition} if another request publishes the same version now. */
+    /**
+     * Publishes a version. Fails with {@code FailedPrecondition} if another request is publishing
+     * the same version.
+     */
     CompletionStage<Void> publish(Change change) {
         requireWrite(change.caller(), change.key());
         if (change.resources().isPresent()) {
@@ -90,7 +98,10 @@ record McpVersionWriter(
         return config.modified().atMillis() > versions.runtime().millis() - INTERRUPTED.toMillis();
     }
 
-    /** Adds the time, and what a request leaves as it was. */
+    /**
+     * Completes the specification in a request with the current time, and with the stored values of
+     * the fields that the request omits.
+     */
     private McpSpecification complete(Change change, Optional<McpSpecification> before) {
         McpSpecification sent = change.sent();
         Endpoints own = Endpoints.own(change.key().namespace(), sent.name(), sent.number(), "");
@@ -111,7 +122,10 @@ record McpVersionWriter(
                 sent.description());
     }
 
-    /** {@code md5} is that of the published description. */
+    /**
+     * Writes the tools, the resources, the endpoint and the list entry. {@code md5} is the md5 of
+     * the description that was already written.
+     */
     private CompletionStage<Void> publishRest(
             Change change, McpSpecification complete, String md5) {
         Caller caller = change.caller();
@@ -144,7 +158,8 @@ record McpVersionWriter(
     }
 
     /**
-     * Fails: {@code FailedPrecondition}, thrown, if the id is that of a server with another name.
+     * Throws a {@code FailedPrecondition} fault if the id already belongs to a server with another
+     * name.
      */
     static void requireName(Optional<McpServer> known, String name) {
         if (known.isPresent() && !known.get().name().equals(name)) {
@@ -168,8 +183,8 @@ record McpVersionWriter(
     }
 
     /**
-     * Requires that no other request has changed the description, whose tools would be mixed with
-     * those of this one.
+     * Fails if another request has changed the description in the meantime. Otherwise the tools of
+     * the two requests could get mixed.
      */
     private void requireOwn(Change change, String md5) {
         if (!isOwn(change, md5)) {
@@ -181,7 +196,10 @@ record McpVersionWriter(
         return versions.read(change.caller(), change.key().description()).md5().equals(md5);
     }
 
-    /** Removes what a refused request has written of a new version, so that it can be repeated. */
+    /**
+     * Removes the parts of a new version that a refused request has already written, so that the
+     * request can be retried.
+     */
     private CompletionStage<Void> undo(Change change, String md5, Throwable failure) {
         boolean isRefused =
                 StageFailures.fault(failure)
@@ -203,8 +221,8 @@ record McpVersionWriter(
     }
 
     /**
-     * Removes versions of a server, with the services that were made for them. A version that is
-     * published meanwhile stays.
+     * Removes versions of a server, together with their default endpoint services. A version that
+     * is published concurrently is kept.
      */
     CompletionStage<Void> remove(Caller caller, List<VersionKey> keys) {
         keys.forEach(key -> requireWrite(caller, key));
@@ -226,7 +244,7 @@ record McpVersionWriter(
         return edits;
     }
 
-    /** Describes a server by its latest version, which may have changed. */
+    /** Updates the description of a server from its latest version, which may have changed. */
     private McpServer describe(Caller caller, Document list, McpServer server) {
         VersionKey latest = new VersionKey(list.key().namespace(), server.id(), server.latest());
         return store.specification(caller, latest)
@@ -244,7 +262,10 @@ record McpVersionWriter(
         return services;
     }
 
-    /** Keeps the service of a version that has been published again. */
+    /**
+     * Removes the endpoint services of removed versions. A service is kept if its version has been
+     * published again.
+     */
     private CompletionStage<Void> removeServices(
             Caller caller, Map<VersionKey, ServiceName> services) {
         CompletionStage<Void> done = CompletableFuture.completedStage(null);
@@ -274,6 +295,6 @@ record McpVersionWriter(
                 change.sent().name(),
                 "another request is publishing version "
                         + change.sent().number()
-                        + "; if that was interrupted, try again in ten seconds");
+                        + "; if that request was interrupted, try again in ten seconds");
     }
 }

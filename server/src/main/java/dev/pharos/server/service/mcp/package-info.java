@@ -1,4 +1,4 @@
-/** The use cases of MCP servers, which are kept as configurations and services. */
+/** The use cases of MCP servers, which are stored as configurations and services. */
 @NullMarked
 package dev.pharos.server.service.mcp;
 

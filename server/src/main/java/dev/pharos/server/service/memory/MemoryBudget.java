@@ -8,10 +8,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Admits changes while they fit into the memory for one kind of state, together with the changes in
- * progress. A change that does not grow the state is always admitted.
+ * Enforces the memory limit for one kind of state. Changes that are still in progress count towards
+ * the limit. A change that needs no additional memory is always allowed.
  *
- * <p>Thread: any; never blocks.
+ * <p>The class is thread-safe and never blocks.
  */
 public final class MemoryBudget {
     private final MemoryGauge gauge;
@@ -22,12 +22,11 @@ public final class MemoryBudget {
     }
 
     /**
-     * Starts the work if there is enough memory for it.
+     * Starts the work if there is enough memory for it. Otherwise it fails with {@code
+     * Unavailable}, without starting the work.
      *
-     * <p>Fails: {@code Unavailable} (nothing was started).
-     *
-     * @param replaced bytes of {@code added} that only replace existing data; computed only if
-     *     memory is scarce
+     * @param replaced returns how many of the {@code added} bytes only replace existing data. It is
+     *     called only near the limit.
      */
     public <T> CompletionStage<T> admit(
             long added, LongSupplier replaced, Supplier<CompletionStage<T>> work) {
@@ -53,13 +52,13 @@ public final class MemoryBudget {
 
     private Fault refusal(long more) {
         return new Fault.Unavailable(
-                "%s: no memory for %s more, %s of %s are in use (%s)"
+                "%s: no memory for %s more, because %s of %s are already in use (%s)"
                         .formatted(
                                 gauge.kind().description(),
                                 MemoryGauge.format(more),
                                 MemoryGauge.format(gauge.used() + inProgress.get()),
                                 MemoryGauge.format(gauge.limit()),
                                 gauge.kind().key()),
-                "remove some, or give the node a larger heap");
+                "remove unused data, or give the node a larger heap");
     }
 }

@@ -5,14 +5,17 @@ import dev.pharos.server.spi.finding.Findings;
 import java.util.function.LongSupplier;
 
 /**
- * Memory usage of one kind of state. Reports a finding while the memory is nearly full, so that
- * operators can act before changes are refused.
+ * Measures the memory usage of one kind of state, in bytes. It reports a finding while the memory
+ * is nearly full, so that operators can act before changes are refused.
  *
- * <p>Unit: bytes. Thread: any; never blocks.
+ * <p>The class is thread-safe and never blocks.
  */
 public final class MemoryGauge {
 
-    /** Two thresholds, so that the finding does not flap. */
+    /**
+     * The usage at which the finding is reported. It is withdrawn at a lower usage, so that it does
+     * not flap.
+     */
     private static final int BEGIN_PERCENT = 80;
 
     private static final int END_PERCENT = 70;
@@ -25,11 +28,11 @@ public final class MemoryGauge {
     private volatile boolean nearlyFull;
 
     /**
-     * Kind of state.
+     * A kind of state that has its own memory limit.
      *
      * @param name the label of the metric
-     * @param description the description in error messages
-     * @param key the setting with its limit
+     * @param description the name that error messages use
+     * @param key the name of the setting for its limit
      */
     public record Kind(String name, String description, String key) {}
 

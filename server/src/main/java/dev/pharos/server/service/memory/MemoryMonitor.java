@@ -12,12 +12,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Gauges of all state with a memory limit.
+ * Holds the gauges for all kinds of state that have a memory limit.
  *
- * <p>State that is replicated to all nodes is limited by the smallest node of the cluster, which
- * would otherwise run out of memory by changes that the others accept.
+ * <p>For replicated state, the lowest limit in the cluster applies. Otherwise the smallest node
+ * could run out of memory because of changes that larger nodes accept.
  *
- * <p>Thread: any; never blocks.
+ * <p>The class is thread-safe and never blocks.
  */
 public final class MemoryMonitor {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
@@ -27,18 +27,21 @@ public final class MemoryMonitor {
     private final List<MemoryGauge> gauges = new CopyOnWriteArrayList<>();
     private final List<Runnable> checks = new CopyOnWriteArrayList<>();
 
-    /** {@code clusterLimits} returns the lowest limits among the other nodes of the cluster. */
+    /**
+     * Creates a monitor.
+     *
+     * @param clusterLimits returns the lowest limits among the other nodes of the cluster
+     */
     public MemoryMonitor(Findings findings, Supplier<StateMemoryLimits> clusterLimits) {
         this.findings = findings;
         this.clusterLimits = clusterLimits;
     }
 
-    /** Checks the gauges once a second from now on. */
+    /** Starts checking the gauges once a second. */
     public void start(NodeRuntime runtime) {
         runtime.every(CHECK_INTERVAL, runtime.tasks(), () -> checks.forEach(Runnable::run));
     }
 
-    /** Returns the gauges of all kinds of state. */
     public List<MemoryGauge> gauges() {
         return List.copyOf(gauges);
     }
@@ -60,7 +63,7 @@ public final class MemoryMonitor {
         return gauge;
     }
 
-    /** Runs {@code more} with each check of the gauges. */
+    /** Adds a task that runs whenever the gauges are checked. */
     public void addCheck(Runnable more) {
         checks.add(more);
     }

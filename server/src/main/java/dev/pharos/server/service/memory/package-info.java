@@ -1,4 +1,4 @@
-/** The memory that states and clients take: its gauges, and the budget that admits a write. */
+/** Measures the memory that state and clients use, and refuses writes that would exceed a limit. */
 @NullMarked
 package dev.pharos.server.service.memory;
 

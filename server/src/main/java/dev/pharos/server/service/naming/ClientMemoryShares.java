@@ -16,15 +16,16 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Memory that each client's instances take, so that a single client cannot use up the memory of
- * all.
+ * Tracks how many bytes each client's instances use, so that a single client cannot use up all
+ * memory.
  *
- * <p>A gRPC client is its connection. An HTTP client is the host whose addresses are registered,
- * not the source address of the request, because hundreds of clients may share one proxy. Clients
- * are unlimited while less than three quarters of the memory for naming are in use; the last
- * quarter is reserved for clients below their share.
+ * <p>A gRPC client is identified by its connection. An HTTP client is identified by the host that
+ * it registers. The source address of the request is not used, because hundreds of clients may
+ * share one proxy.
  *
- * <p>Unit: bytes. Thread: any; never blocks.
+ * <p>Clients have no individual limit until three quarters of the memory for naming are in use. The
+ * last quarter is reserved for clients that are below their share. The class is thread-safe and
+ * never blocks.
  */
 final class ClientMemoryShares {
 
@@ -32,7 +33,7 @@ final class ClientMemoryShares {
     private static final int UNLIMITED_PERCENT = 100;
     private static final int REPORTED_MAX = 64;
 
-    /** Unit: checks, which run once a second. */
+    /** The number of checks between two recounts of all hosts. A check runs once a second. */
     private static final int CHECKS_BETWEEN_COUNTS = 5;
 
     private static final int CHECKS_REPORTED = 300;
@@ -43,15 +44,17 @@ final class ClientMemoryShares {
     private final NamingWriter.Share clientShare;
     private final Map<ClientId, Connection> connections = new ConcurrentHashMap<>();
 
-    /** Bytes by host; only counted while memory is scarce. */
+    /** The bytes registered for each host. They are counted only while memory is scarce. */
     private volatile Map<String, Long> hosts = new ConcurrentHashMap<>();
 
-    /** Number of checks until the finding about a refused client is withdrawn, by its address. */
+    /**
+     * For the address of each refused client, the number of checks until its finding is withdrawn.
+     */
     private final Map<String, Integer> reported = new ConcurrentHashMap<>();
 
     private int checks;
 
-    /** Bytes that one connection has registered, by service. */
+    /** The bytes that one connection has registered for each service. */
     private static final class Connection {
         private final Map<ServiceName, Long> services = new HashMap<>();
         private long bytes;
@@ -60,7 +63,7 @@ final class ClientMemoryShares {
             return services.getOrDefault(service, 0L);
         }
 
-        /** Returns the previous value. */
+        /** Sets the bytes for a service, and returns the previous value. */
         synchronized long set(ServiceName service, long now) {
             Long known = now == 0 ? services.remove(service) : services.put(service, now);
             long before = known == null ? 0 : known;
@@ -96,7 +99,7 @@ final class ClientMemoryShares {
         return known == null ? 0 : known.bytes();
     }
 
-    /** Returns the bytes registered at a host; 0 while memory is not scarce. */
+    /** Returns the bytes registered for a host, or 0 while memory is not scarce. */
     long registered(String host) {
         return hosts.getOrDefault(host, 0L);
     }
@@ -105,7 +108,7 @@ final class ClientMemoryShares {
      * Sets the bytes that a connection has registered for a service, and returns the previous
      * value.
      *
-     * @param now 0 if the connection has deregistered its instances
+     * @param now the new number of bytes, which is 0 after a deregistration
      */
     long register(ClientId connection, ServiceName service, long now) {
         return now == 0 && !connections.containsKey(connection)
@@ -113,14 +116,13 @@ final class ClientMemoryShares {
                 : connections.computeIfAbsent(connection, _ -> new Connection()).set(service, now);
     }
 
-    /** Adds to the bytes of a host, until the next full count replaces them. */
+    /** Adds to the bytes of a host. The next recount replaces this estimate. */
     void register(String host, long more) {
         if (isScarce()) {
             hosts.merge(host, more, Long::sum);
         }
     }
 
-    /** Removes an ended connection. */
     void removeConnection(ClientId connection) {
         connections.remove(connection);
     }
@@ -131,10 +133,11 @@ final class ClientMemoryShares {
     }
 
     /**
-     * Returns the refusal if an addition would exceed the client's share while memory is scarce.
+     * Returns an error if an addition would exceed the client's share. Call this only while memory
+     * is scarce.
      *
-     * @param registered bytes that the client has registered already
-     * @param address the client's address, for operators
+     * @param registered the bytes that the client has already registered
+     * @param address the client's address, which is shown in the finding
      */
     Optional<Fault> checkShare(long registered, long added, String address) {
         long most = gauge.limit() / UNLIMITED_PERCENT * clientShare.percent();
@@ -144,13 +147,14 @@ final class ClientMemoryShares {
         report(address, most);
         return Optional.of(
                 new Fault.Unavailable(
-                        "%s: this client uses %s; while memory is scarce, each may use %s (%s)"
-                                .formatted(
-                                        gauge.kind().description(),
-                                        MemoryGauge.format(registered),
-                                        MemoryGauge.format(most),
-                                        clientShare.key()),
-                        "remove some, or give the node a larger heap"));
+                        "%s: this client uses %s, and while memory is scarce, each client may use"
+                                + " at most %s (%s)"
+                                        .formatted(
+                                                gauge.kind().description(),
+                                                MemoryGauge.format(registered),
+                                                MemoryGauge.format(most),
+                                                clientShare.key()),
+                        "deregister unused instances, or give the node a larger heap"));
     }
 
     /** Counts the bytes of all hosts while memory is scarce, and withdraws expired findings. */

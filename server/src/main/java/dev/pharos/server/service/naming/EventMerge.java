@@ -15,17 +15,19 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
- * Joins the events that several nodes have seen. Most changes are seen by all of them, but their
- * reason is known at one. Events have no ids, so those of one address are matched by their kind,
- * their order at each node, and their time.
+ * Merges the instance events that several nodes have recorded. All nodes see most changes, but
+ * usually only one node knows the reason.
+ *
+ * <p>Events have no ids, so the events for an address are matched by their kind, their order on
+ * each node, and their time.
  */
 final class EventMerge {
-    /** Time within which all nodes in reach see a change, even busy ones. */
+    /** The time within which all reachable nodes see a change, even if they are busy. */
     private static final long SPREAD_MILLIS = 5_000;
 
     private static final int FIRST_HAND = 3;
 
-    /** One change, with the best account of it so far. */
+    /** One change, with the most informative event that has been found for it so far. */
     private static final class Change {
         private final long atMillis;
         private Entry best;
@@ -40,14 +42,18 @@ final class EventMerge {
             if (known.kind() != other.kind()) {
                 return false;
             }
-            // Two nodes may come to the same verdict, but two requests are two events.
+            // Two nodes may detect the same change independently, but two requests are always two
+            // events.
             return rank(known) < FIRST_HAND
                     || rank(other) < FIRST_HAND
                     || (known.reason().equals(other.reason())
                             && !(other.reason() instanceof EventReason.Requested));
         }
 
-        /** Has the earliest time, which keeps the order; the silence keeps its start. */
+        /**
+         * Returns the most informative event with the earliest time, which preserves the order of
+         * events. The duration without heartbeats is adjusted to that time.
+         */
         Entry merged() {
             InstanceEvent event = best.event();
             EventReason reason =
@@ -61,13 +67,17 @@ final class EventMerge {
         }
     }
 
-    /** Changes of one address, and for each node the first that it may not have seen yet. */
+    /**
+     * The changes of one address. {@code positions} holds, for each node, the index of the first
+     * change that its next event can match.
+     */
     private record Timeline(List<Change> changes, Map<String, Integer> positions) {
-        /** Returns the change if it is a new one. */
+        /** Adds an event. Returns a new change if the event matches no known change. */
         Optional<Change> add(Entry seen) {
             InstanceEvent event = seen.event();
             int from = positions.getOrDefault(seen.node(), 0);
-            // A node that was away hears of changes late, but never causes one late.
+            // A node that was unreachable may see a change much later, but only as a second-hand
+            // event.
             OptionalInt same = find(from, event, SPREAD_MILLIS);
             if (same.isEmpty() && rank(event) < FIRST_HAND) {
                 same = find(from, event, Long.MAX_VALUE);
@@ -96,7 +106,10 @@ final class EventMerge {
 
     private EventMerge() {}
 
-    /** Returns each change once, oldest first. The events of each node are in their order. */
+    /**
+     * Returns each change once, oldest first. The input must have the events of each node in their
+     * original order.
+     */
     static List<Entry> of(List<Entry> all) {
         Map<Instance.Address, Timeline> timelines = new HashMap<>();
         List<Change> changes = new ArrayList<>();
@@ -114,7 +127,10 @@ final class EventMerge {
         return changes.stream().map(Change::merged).toList();
     }
 
-    /** Returns how much the node knew about the reason. */
+    /**
+     * Rates how much the node knew about the reason for an event. A higher number means more
+     * knowledge.
+     */
     private static int rank(InstanceEvent event) {
         return switch (event.reason()) {
             case EventReason.Replicated(_, var isLate) -> isLate ? -1 : 0;

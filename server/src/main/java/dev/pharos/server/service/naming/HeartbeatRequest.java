@@ -5,18 +5,18 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Heartbeat of a 1.x client.
+ * A heartbeat from a Nacos 1.x client.
  *
- * @param instance the instance to register if it is unknown; absent in a light heartbeat, which
- *     only contains the address
+ * @param instance the instance to register if it is unknown. It is empty in a light heartbeat,
+ *     which contains only the address.
  */
 public record HeartbeatRequest(Instance.Address address, Optional<Instance> instance) {
     /**
-     * Response to a heartbeat.
+     * The response to a heartbeat.
      *
      * @param known false if the client has to register again
-     * @param intervalMillis time until the next heartbeat, for instances with an interval of their
-     *     own; unit: milliseconds
+     * @param intervalMillis the time until the next heartbeat, if the instance has its own
+     *     heartbeat interval
      */
     public record Response(boolean known, OptionalLong intervalMillis) {}
 }

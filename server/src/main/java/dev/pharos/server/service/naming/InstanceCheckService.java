@@ -14,29 +14,32 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Tells how the health of an instance comes about. Only the leader knows the results of the regular
- * checks, so this node checks an unhealthy instance itself to find the cause.
+ * Explains why an instance is healthy or unhealthy. Only the leader has the results of the periodic
+ * health checks, so this node probes an unhealthy instance itself to find the cause.
  *
- * <p>Fails: never. Thread: any; never blocks.
+ * <p>The class is thread-safe. Its methods never block or fail.
  */
 public record InstanceCheckService(
         NamingStateMachine stateMachine, Prober prober, AllowedNetworks allowed) {
     private static final Duration DEADLINE = Duration.ofMillis(500);
 
-    /** Source of the health of an instance, or the result of a check. */
+    /** The result of a health check, or the reason why the instance is not checked. */
     public enum Status {
-        /** It is ephemeral, and reports itself. */
+        /** The instance is ephemeral, so its heartbeats or its connection decide its health. */
         SELF_REPORTED,
-        /** Its cluster has no health check, or checks are switched off. */
+        /** The instance's cluster has no health check, or all checks are turned off. */
         NOT_CHECKED,
-        /** Its address is outside the allowed networks. */
+        /** The instance's address is outside the allowed networks. */
         NOT_ALLOWED,
         ALIVE,
         NO_RESPONSE,
         REFUSED
     }
 
-    /** {@code unhealthySinceMillis} is absent if this node has not seen the instance fail. */
+    /**
+     * The result of a check. {@code unhealthySinceMillis} is empty if this node has not seen the
+     * instance fail.
+     */
     public record Check(Status status, Optional<Long> unhealthySinceMillis) {}
 
     public CompletionStage<Check> check(
@@ -72,7 +75,7 @@ public record InstanceCheckService(
                                 });
     }
 
-    /** Returns nothing for the name of a host, which only a check resolves. */
+    /** Parses an IP address. Returns empty for a host name, which is resolved only by the probe. */
     private static Optional<InetAddress> literal(String ip) {
         try {
             return Optional.of(InetAddress.ofLiteral(ip));

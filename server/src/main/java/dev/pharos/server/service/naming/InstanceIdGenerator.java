@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Generates unique ids for instances that request one of type {@code snowflake}. An instance keeps
- * its id as long as it is registered.
+ * Generates unique ids for instances that request an id of type {@code snowflake}. An instance
+ * keeps its id as long as it is registered.
  *
- * <p>The id consists of a number, the cluster and the service; the number of milliseconds since
- * 2020, 10 bits for the process and a counter of 12 bits. Source: Nacos 2.5.1 (golden
- * 10-naming-v1-instance/md-snowflake).
+ * <p>The id consists of a number, the cluster and the service. The number is made of the
+ * milliseconds since 2020, 10 bits for the process, and a 12-bit counter. Nacos 2.5.1 does the same
+ * (golden 10-naming-v1-instance/md-snowflake).
  */
 final class InstanceIdGenerator {
     private static final String KEY = "preserved.instance.id.generator";

@@ -40,10 +40,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Registers, renews and deregisters instances for all client protocols. The only place that checks
- * names and limits and adds the time to a command.
+ * Registers, renews and deregisters instances for all client protocols. This is the only place that
+ * validates their names and limits, and adds the current time to their commands.
  *
- * <p>Fails: every stage with {@code FaultException}. Thread: any; never blocks.
+ * <p>Errors fail the returned stage with a {@code FaultException}. The class is thread-safe and
+ * never blocks.
  */
 public final class InstanceService {
     private static final Logger LOG = LoggerFactory.getLogger(InstanceService.class);
@@ -74,7 +75,7 @@ public final class InstanceService {
         this.ids = new InstanceIdGenerator(runtime, stateMachine);
     }
 
-    /** Registers an instance. An ephemeral one needs heartbeats from now on. */
+    /** Registers an instance. The client of an ephemeral instance must then send heartbeats. */
     public CompletionStage<Void> register(Caller caller, ServiceName service, Instance instance) {
         writer.requireWrite(caller, service);
         if (!instance.ephemeral()) {
@@ -85,8 +86,8 @@ public final class InstanceService {
     }
 
     /**
-     * Registers a persistent instance for a client of Nacos 2.x or 3.x. Like servers of those
-     * generations, refuses it if the service has only ephemeral instances. docs/decisions/0012
+     * Registers a persistent instance for a Nacos 2.x or 3.x client. As in those Nacos versions,
+     * the registration is refused if the service has only ephemeral instances. docs/decisions/0012
      * describes the rules for HTTP.
      */
     public CompletionStage<Void> registerPersistent(
@@ -105,12 +106,13 @@ public final class InstanceService {
                         new Fault.FailedPrecondition(
                                 Topic.SERVICE,
                                 service.grouped(),
-                                "its instances are ephemeral (expected: an ephemeral instance)"));
+                                "its instances are ephemeral, so a persistent instance cannot be"
+                                        + " added; register an ephemeral instance instead"));
     }
 
     /**
-     * Registers all instances of a connection for a service, in place of its earlier ones. They are
-     * removed when the connection ends.
+     * Registers the instances of a connection for a service, replacing its earlier instances. They
+     * are removed when the connection ends.
      */
     public CompletionStage<Void> register(
             Caller caller, ServiceName service, ClientId connection, List<Instance> instances) {
@@ -119,17 +121,16 @@ public final class InstanceService {
     }
 
     /**
-     * Overrides enabled state, weight and metadata of an address, even if no instance is registered
-     * there. For a caller that is not an SDK, registers a missing instance, unless the update
-     * disables it.
+     * Overrides the enabled state, the weight and the metadata of an address, even if no instance
+     * is registered at it.
      *
-     * <p>Fails: {@code NotFound} if the service does not exist and the caller is an SDK, which has
-     * to register first. Source: Nacos 2.5.1 for SDKs, 1.1.3 for other callers (golden
-     * 10-naming-v1-instance/upd-*).
+     * <p>For an SDK, this fails with {@code NotFound} if the service does not exist, as in Nacos
+     * 2.5.1. For other callers, a missing instance is registered unless the update disables it, as
+     * in Nacos 1.1.3 (golden 10-naming-v1-instance/upd-*).
      *
-     * @param setsEnabled whether the request contains the enabled state. If not, an earlier
-     *     override stays in force; and the request of a caller that is not an SDK is a repeated
-     *     registration, which counts as a heartbeat
+     * @param setsEnabled whether the request contains the enabled state. If it does not, an earlier
+     *     override of that state is kept, and a request that is not from an SDK also counts as a
+     *     heartbeat.
      */
     public CompletionStage<Void> update(
             Caller caller, ServiceName service, Instance instance, boolean setsEnabled) {
@@ -149,7 +150,8 @@ public final class InstanceService {
         if (current.isPresent() || !instance.enabled()) {
             return overrideAddress(caller, service, instance, setsEnabled);
         }
-        // An earlier override of this address could disable the new instance.
+        // An earlier override may disable this address. If so, enable the new instance as
+        // requested.
         return register(caller, service, instance)
                 .thenCompose(
                         _ ->
@@ -159,10 +161,9 @@ public final class InstanceService {
     }
 
     /**
-     * Changes enabled, weight and metadata at an address, whether or not an instance is there; the
-     * change applies to one that registers later.
-     *
-     * <p>Fails: {@code NotFound} if the service does not exist.
+     * Overrides the enabled state, the weight and the metadata of an address. The override also
+     * applies to an instance that registers later. Fails with {@code NotFound} if the service does
+     * not exist.
      */
     public CompletionStage<Void> override(
             Caller caller, ServiceName service, Instance instance, boolean setsEnabled) {
@@ -188,7 +189,10 @@ public final class InstanceService {
                         Optional.of(new TreeMap<>(instance.metadata()))));
     }
 
-    /** Without this check, each heartbeat of such a caller would write to the replicated log. */
+    /**
+     * Returns whether an update leaves the instance unchanged. Some clients send updates as
+     * heartbeats, and these must not cause writes to the replicated log.
+     */
     private static boolean changesNothing(Instance update, Instance known) {
         return update.weight() == known.weight()
                 && known.metadata().entrySet().containsAll(update.metadata().entrySet());
@@ -199,7 +203,8 @@ public final class InstanceService {
     }
 
     /**
-     * Renews the ephemeral instance at this address, if there is one; a persistent one may hide it.
+     * Renews the ephemeral instance at this address, if there is one. {@code known} may be a
+     * persistent instance that hides the ephemeral instance.
      */
     private void renew(ServiceName service, Instance known) {
         ClientId client = ClientId.address(known.ip(), known.port(), true);
@@ -210,7 +215,7 @@ public final class InstanceService {
         return stateMachine.find(service).flatMap(view -> view.value().find(instance.address()));
     }
 
-    /** Changes the given parts of an instance's override, and keeps the others. */
+    /** Changes the given fields of an instance's override, and keeps its other fields. */
     public CompletionStage<Void> adjust(Caller caller, AdjustOverride adjustOverride) {
         writer.requireWrite(caller, adjustOverride.service());
         Instance.Address target = adjustOverride.target();
@@ -233,8 +238,8 @@ public final class InstanceService {
     }
 
     /**
-     * Deregisters the instance at an address. As in Nacos, this succeeds without effect if there is
-     * none, or if a gRPC connection has registered it.
+     * Deregisters the instance at an address. As in Nacos, this succeeds without effect if the
+     * instance does not exist or was registered through a gRPC connection.
      */
     public CompletionStage<Void> deregister(
             Caller caller, ServiceName service, String ip, int port, boolean isEphemeral) {
@@ -264,9 +269,10 @@ public final class InstanceService {
                                 heartbeats -> {
                                     if (heartbeats.isEmpty() && listed.get().isPresent()) {
                                         LOG.warn(
-                                                "not deregistered, because a gRPC client owns it"
-                                                        + " (pharos service disable stops calls"
-                                                        + " to it): service={} instance={} by={}",
+                                                "the instance was not deregistered, because a gRPC"
+                                                        + " client owns it (use pharos service"
+                                                        + " disable to stop calls to it):"
+                                                        + " service={} instance={} by={}",
                                                 service,
                                                 kept.get().address(),
                                                 caller);
@@ -275,17 +281,18 @@ public final class InstanceService {
     }
 
     /**
-     * Deregisters the instances of a connection for a service; no effect if there are none.
+     * Deregisters the instances of a connection for a service. Does nothing if there are none.
      *
-     * @param addresses addresses that an earlier connection of the same client may have registered
-     *     before a restart
+     * @param addresses the addresses that the same client may have registered through an earlier
+     *     connection, before a restart
      */
     public CompletionStage<Void> deregister(
             Caller caller,
             ServiceName service,
             ClientId connection,
             List<Instance.Address> addresses) {
-        // The guard does not apply, because closing the connection has the same effect.
+        // Skip the check for protected namespaces, because closing the connection has the same
+        // effect.
         writer.access().requireWrite(caller, service);
 
         return writer.append(
@@ -307,14 +314,14 @@ public final class InstanceService {
         return stateMachine.heartbeatClients();
     }
 
-    /** Returns the wall-clock time at which a client was last heard of. Unit: milliseconds. */
+    /** Returns the wall-clock time of the last contact with a client, in milliseconds. */
     public long heardAt(PublishedService published) {
         return runtime.millis() - runtime.steadyMillis() + published.heardMillis();
     }
 
     /**
-     * Returns what each client has registered. Each address of persistent instances counts as a
-     * client of its own.
+     * Returns the registrations of all clients. Each address with a persistent instance counts as a
+     * separate client.
      */
     public CompletionStage<List<PublishedService>> published() {
         return stateMachine
@@ -343,14 +350,14 @@ public final class InstanceService {
         return Set.copyOf(connections);
     }
 
-    /** Stops removing the instances of connections that end, because this node is shutting down. */
+    /** Stops removing the instances of closed connections. Call this when the node shuts down. */
     public void ignoreDisconnects() {
         ignoresDisconnects = true;
     }
 
     /**
-     * Removes the instances of an ended connection. Retries until that succeeds, because no client
-     * would repeat it.
+     * Removes the instances of a closed connection. Retries until that succeeds, because no client
+     * will send this request again.
      *
      * @param moves whether the client was asked to move to another node
      */
@@ -372,16 +379,16 @@ public final class InstanceService {
     }
 
     /**
-     * Answers a heartbeat at once from the current view. Only a heartbeat that registers an unknown
-     * instance waits for the registration.
+     * Answers a heartbeat immediately from the current view. Only a heartbeat that registers an
+     * unknown instance waits for the registration.
      */
     public CompletionStage<HeartbeatRequest.Response> heartbeat(
             Caller caller, ServiceName service, HeartbeatRequest heartbeat) {
         writer.requireWrite(caller, service);
         Optional<Instance> known =
                 stateMachine.find(service).flatMap(view -> findRenewed(view, heartbeat));
-        // A client that lives sends another heartbeat, or registers when it hears that it is
-        // unknown.
+        // Do not act on a heartbeat that may be stale. A live client sends another heartbeat, or
+        // registers again when it learns that it is unknown.
         if (stateMachine.isResuming()) {
             return CompletableFuture.completedStage(answer(known.isPresent(), known));
         }
@@ -397,8 +404,8 @@ public final class InstanceService {
     }
 
     /**
-     * Finds the instance that a heartbeat renews, in any cluster: a client has only one ephemeral
-     * instance at an address, and some clients do not send the cluster in heartbeats.
+     * Finds the instance that a heartbeat renews. It searches all clusters, because some clients
+     * send no cluster in their heartbeats. A client has only one ephemeral instance at an address.
      */
     private static Optional<Instance> findRenewed(
             EncodedValue<ServiceView> view, HeartbeatRequest heartbeat) {
@@ -416,22 +423,22 @@ public final class InstanceService {
         return orEmpty(service, stateMachine.find(service));
     }
 
-    /** Returns the current instance list on this node, to be sent to one client at once. */
+    /** Returns this node's current instance list, for sending to one client immediately. */
     public ServiceList list(ServiceName service) {
         return stateMachine.list(service);
     }
 
     /**
-     * Returns the current view; an empty one if the service does not exist.
+     * Returns the current view of a service. The view is empty if the service does not exist.
      *
-     * <p>Fails: {@code FaultException}, thrown while this node may lack instances of the service.
+     * <p>Throws a {@code FaultException} while this node may be missing instances of the service.
      */
     public EncodedValue<ServiceView> view(Caller caller, ServiceName service) {
         writer.access().requireRead(caller, service);
         return view(service);
     }
 
-    /** As {@link #view(Caller, ServiceName)}, for a caller whose right was checked. */
+    /** Works like {@link #view(Caller, ServiceName)}, but checks no permission. */
     EncodedValue<ServiceView> view(ServiceName service) {
         return orEmpty(service, stateMachine.findConclusively(service));
     }
@@ -445,18 +452,17 @@ public final class InstanceService {
         return reads;
     }
 
-    /** Returns whether the name is valid. */
     public boolean isValidName(ServiceName service) {
         return validator.service(service).isEmpty();
     }
 
     /**
-     * Returns the current instance list for a client that selects clusters; an empty one if the
-     * service does not exist. Callers that are not SDKs may send invalid cluster names, which match
-     * no instance.
+     * Returns the current instance list for a client that selects clusters. The list is empty if
+     * the service does not exist. Callers that are not SDKs may send invalid cluster names, which
+     * match no instance.
      *
-     * <p>Fails: {@link FaultException} with {@code Invalid} or {@code TooLarge}, and as {@link
-     * #view}.
+     * <p>Throws a {@link FaultException} if a name is invalid or too long, or if {@link #view}
+     * fails.
      */
     public ServiceList query(Caller caller, ServiceName service, String clusters) {
         writer.access().requireRead(caller, service);
@@ -470,7 +476,10 @@ public final class InstanceService {
         return list(service);
     }
 
-    /** Returns the current view; empty if the service does not exist. Fails: as {@link #view}. */
+    /**
+     * Returns the current view of a service, or empty if the service does not exist. Fails in the
+     * same cases as {@link #view}.
+     */
     public Optional<EncodedValue<ServiceView>> find(Caller caller, ServiceName service) {
         writer.access().requireRead(caller, service);
         return stateMachine.findConclusively(service);

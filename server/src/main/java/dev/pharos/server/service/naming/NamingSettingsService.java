@@ -12,9 +12,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Reads and changes the settings of naming, for all nodes or only for this one.
+ * Reads and changes the naming settings, either for all nodes or only for this node.
  *
- * <p>Fails: every stage with {@code FaultException}. Thread: any; never blocks.
+ * <p>Errors fail the returned stage with a {@code FaultException}. The class is thread-safe and
+ * never blocks.
  */
 public final class NamingSettingsService {
     private static final int VALUE_MAX = 4096;
@@ -28,24 +29,23 @@ public final class NamingSettingsService {
         this.stateMachine = stateMachine;
     }
 
-    /** Returns the settings in force on this node. */
+    /** Returns the settings that apply on this node. */
     public NamingSettings current() {
         return stateMachine.settings();
     }
 
     /**
-     * As {@link #current}, for queries.
-     *
-     * <p>Fails: {@code FaultException}, thrown until this node has caught up.
+     * Works like {@link #current}, but throws a {@code FaultException} if this node has not caught
+     * up yet.
      */
     public NamingSettings requireCurrent() {
         stateMachine.requireCaughtUp();
         return current();
     }
 
-    /** Changes a setting of all nodes, durably. */
+    /** Changes a setting durably on all nodes. */
     public CompletionStage<Void> set(Caller caller, NamingSetting namingSetting, String value) {
-        writer.access().requireAdmin(caller, "settings of naming");
+        writer.access().requireAdmin(caller, "the naming settings");
         return parse(
                 namingSetting,
                 value,
@@ -53,12 +53,12 @@ public final class NamingSettingsService {
     }
 
     /**
-     * Changes a setting of this node only, until it restarts or the setting is changed for all
-     * nodes. Works without a majority.
+     * Changes a setting on this node only, which needs no quorum. The value lasts until the node
+     * restarts or the setting is changed for all nodes.
      */
     public CompletionStage<Void> setLocally(
             Caller caller, NamingSetting namingSetting, String value) {
-        writer.access().requireAdmin(caller, "settings of naming");
+        writer.access().requireAdmin(caller, "the naming settings");
         return parse(
                 namingSetting,
                 value,

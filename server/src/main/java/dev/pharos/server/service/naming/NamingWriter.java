@@ -28,16 +28,17 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Appends changes of naming to the logs of ephemeral and persistent instances, after checking that
- * there is enough memory and that the client does not exceed its share. Writes replicated from
- * other nodes are not checked here, and never refused.
+ * Appends naming changes to the logs for ephemeral and persistent instances. It first checks that
+ * there is enough memory, and that the client stays within its share. Writes that are replicated
+ * from other nodes bypass this class, and are never refused.
  *
- * <p>Fails: every stage with {@code FaultException}. Thread: any; never blocks.
+ * <p>Errors fail the returned stage with a {@code FaultException}. The class is thread-safe and
+ * never blocks.
  */
 public final class NamingWriter {
     /**
-     * Limit for clients that register again after a reconnect, until their earlier instances are
-     * removed.
+     * The memory limit for clients that register again after a reconnect, in percent of the normal
+     * limit. Their instances count twice until the old registrations are removed.
      */
     private static final int RECONNECT_PERCENT = 110;
 
@@ -53,27 +54,27 @@ public final class NamingWriter {
     private final DecisionLog decisions = new DecisionLog("naming");
 
     /**
-     * Memory limits. Unit: bytes.
+     * The memory limits for naming.
      *
-     * @param key the setting with the limit
-     * @param share the limit of each client
+     * @param key the name of the setting for the total limit
+     * @param share the limit for each client
      */
     public record Limits(String key, long bytes, Share share) {
-        /** Limits without a share for each client. */
+        /** Creates limits that do not restrict individual clients. */
         public Limits(String key, long bytes) {
             this(key, bytes, new Share("", 100));
         }
     }
 
     /**
-     * Share of the memory that each client may use while memory is scarce. Unit: percent.
+     * The percentage of the memory that each client may use while memory is scarce.
      *
-     * @param key the setting with the share
+     * @param key the name of the setting for this percentage
      */
     public record Share(String key, int percent) {}
 
     /**
-     * Bytes that a registration adds.
+     * The bytes that a registration adds.
      *
      * @param client the client's address
      */
@@ -106,26 +107,25 @@ public final class NamingWriter {
         memory.addCheck(shares::check);
     }
 
-    /** Returns the rights of callers, for the use cases that write here. */
     AccessControl access() {
         return commands.access();
     }
 
     /**
-     * Sets a check for changes of services, which applies in addition to the rights. It refuses by
-     * throwing {@code FaultException}.
+     * Sets an additional check that runs after the permission check for each change of a service.
+     * The check refuses a change by throwing a {@code FaultException}.
      */
     public void setGuard(BiConsumer<Caller, ServiceName> check) {
         guard = check;
     }
 
-    /** Requires that the caller may change a service. Fails: throws {@code Denied}. */
+    /** Throws a {@code Denied} fault unless the caller may change the service. */
     void requireWrite(Caller caller, ServiceName service) {
         access().requireWrite(caller, service);
         guard.accept(caller, service);
     }
 
-    /** As {@link #append(EphemeralCommand)}, and logs the caller with the outcome. */
+    /** Appends a caller's ephemeral command, and logs the caller together with the outcome. */
     CompletionStage<Void> append(Caller caller, EphemeralCommand command) {
         CompletionStage<Void> done =
                 requests.during(
@@ -139,7 +139,10 @@ public final class NamingWriter {
         return decisions.logOutcome(caller, command::line, done);
     }
 
-    /** As {@link #append(PersistentCommand)}, with the right, log line and audit of the command. */
+    /**
+     * Appends a caller's persistent command. It also checks the caller's rights, and writes the log
+     * line and the audit entry.
+     */
     public CompletionStage<Void> append(Caller caller, PersistentCommand command) {
         Supplier<CompletionStage<Void>> appending =
                 () ->
@@ -149,7 +152,10 @@ public final class NamingWriter {
         return commands.append(caller, command, () -> requests.during(caller, command, appending));
     }
 
-    /** Appends a command that adds no data. Fails: as the log and the command's outcome. */
+    /**
+     * Appends a command that needs no additional memory. Fails if the log or the state machine
+     * refuses the command.
+     */
     CompletionStage<Void> append(EphemeralCommand command) {
         switch (command) {
             case Register withdrawn -> shares.register(withdrawn.client(), withdrawn.service(), 0);
@@ -161,8 +167,8 @@ public final class NamingWriter {
     }
 
     /**
-     * Fails: {@code Unavailable} if memory is short; otherwise as the log and the command's
-     * outcome.
+     * Appends a persistent command. Fails with {@code Unavailable} if there is not enough memory.
+     * It also fails if the log or the state machine refuses the command.
      */
     CompletionStage<Void> append(PersistentCommand command) {
         return budget.admit(

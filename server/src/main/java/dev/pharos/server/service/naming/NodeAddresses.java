@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Last known addresses of the nodes that this one has seen since its start. Events outlive the
- * membership of the nodes that they name, and the view of the cluster forgets those.
+ * Remembers the last known address of every node that this node has seen since it started. Instance
+ * events can refer to former members, which the cluster view no longer lists.
  *
- * <p>Thread: any.
+ * <p>The class is thread-safe.
  */
 public final class NodeAddresses {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -27,7 +27,7 @@ public final class NodeAddresses {
         this.view = view;
     }
 
-    /** Notes the members now and then, because the view tells nobody of a change. */
+    /** Starts polling the node list, because the cluster view sends no change notifications. */
     public void start() {
         note();
         runtime.every(INTERVAL, runtime.tasks(), this::note);

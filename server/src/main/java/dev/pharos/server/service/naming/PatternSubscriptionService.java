@@ -27,12 +27,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Subscriptions to all services, or all configurations, whose names match a pattern. Clients learn
- * only of names that they may read.
+ * Manages subscriptions to all services, or all configurations, whose names match a pattern.
+ * Clients receive only the names that they may read.
  *
- * <p>Thread: any; never blocks.
+ * <p>The class is thread-safe and never blocks.
  *
- * @param <N> name of a service or of a configuration
+ * @param <N> the type of the names, for services or for configurations
  */
 public final class PatternSubscriptionService<N> {
     private final AccessControl access;
@@ -41,21 +41,24 @@ public final class PatternSubscriptionService<N> {
     private final Limits limits;
 
     /**
-     * Limits of this node.
+     * The limits for pattern subscriptions on this node.
      *
-     * @param patterns distinct patterns of all clients
-     * @param names names that a client is told for each pattern
+     * @param patterns the maximum number of distinct patterns across all clients
+     * @param names the maximum number of names that a client receives for each pattern
      */
     public record Limits(int patterns, int names) {}
 
     /**
-     * Difference between the names that a client knows and those that match its pattern.
+     * The difference between the names that a client knows and the names that match its pattern.
      *
-     * @param isComplete whether the limit allows all names that match
+     * @param isComplete whether all matching names fit within the limit
      */
     public record Difference<N>(List<N> added, List<N> removed, boolean isComplete) {}
 
-    /** Published names; {@code requireCaughtUp} throws until this node knows them all. */
+    /**
+     * Gives access to the existing names. {@code requireCaughtUp} throws until this node knows all
+     * names.
+     */
     private record Names<N>(
             Runnable requireCaughtUp,
             Function<Namespace, Stream<N>> in,
@@ -118,13 +121,13 @@ public final class PatternSubscriptionService<N> {
     }
 
     /**
-     * Notifies a client from now on when a name that matches is added or removed. Replaces its
-     * former subscription to the same pattern.
+     * Subscribes a client, so that it is notified when a matching name is added or removed. This
+     * replaces the client's earlier subscription to the same pattern.
      *
-     * <p>Fails: {@code TooLarge}, if this node has too many patterns; {@code Unavailable} or {@code
-     * NoLeader}, until it has caught up.
+     * <p>Fails with {@code TooLarge} if this node has too many patterns, and with {@code
+     * Unavailable} or {@code NoLeader} until the node has caught up.
      *
-     * @param known names that the client knows already
+     * @param known the names that the client already knows
      */
     public Difference<N> subscribe(
             Caller caller,
@@ -162,7 +165,7 @@ public final class PatternSubscriptionService<N> {
         return access.permits(caller, Action.READ, names.resource().apply(name));
     }
 
-    /** Ends the subscription of a client to a pattern; no effect if there is none. */
+    /** Ends a client's subscription to a pattern, if it has one. */
     public void unsubscribe(NamePattern pattern, PushChannel channel) {
         subscriptions.remove(pattern, channel);
     }

@@ -25,19 +25,19 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Computes how many bytes of a command only replace existing data of naming.
+ * Computes how many bytes of a naming command only replace existing data.
  *
- * <p>An override of a registered instance counts as a replacement, apart from metadata that the
- * instance does not have yet. Such overrides are bounded by the number of instances, and disabling
- * an instance must work when memory is full.
+ * <p>An override of a registered instance counts as a replacement, except for new metadata entries.
+ * This lets operators disable an instance even when memory is full. It is safe because the number
+ * of instances limits the number of such overrides.
  *
- * <p>Unit: bytes. Thread: any; never blocks.
+ * <p>The class is thread-safe and never blocks.
  */
 record ReplacedMemory(NamingStateMachine stateMachine) {
 
     /**
-     * For registrations over HTTP, which replace the instance at the same address, whichever client
-     * registered it.
+     * Returns the replaced bytes for an HTTP registration. It replaces the instance at the same
+     * address, no matter which client registered that instance.
      */
     long ofHttpRegistration(Register register) {
         return register.instances().size() == 1
@@ -46,8 +46,8 @@ record ReplacedMemory(NamingStateMachine stateMachine) {
     }
 
     /**
-     * Returns whether the service already has instances at all these addresses. So it is when a
-     * client reconnects, or a node was restarted: clients register again before their earlier
+     * Returns whether the service already has instances at all addresses of a registration. This
+     * happens after a reconnect or a node restart, when clients register again before their old
      * instances are removed.
      */
     boolean isReconnect(Register register) {
@@ -116,7 +116,10 @@ record ReplacedMemory(NamingStateMachine stateMachine) {
                 .orElseGet(() -> InstanceCluster.withDefaults(name));
     }
 
-    /** {@code bytes}: size of the command, including the overhead around the instance. */
+    /**
+     * Returns the replaced bytes for a command that registers one instance. {@code bytes} is the
+     * size of the whole command.
+     */
     private long ofInstance(ServiceName service, Instance instance, long bytes) {
         return view(service)
                 .flatMap(view -> view.find(instance.address()))

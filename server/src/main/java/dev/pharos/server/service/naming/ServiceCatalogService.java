@@ -35,14 +35,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Service management for operators: create, update, remove and list services, and override
- * properties of their instances.
+ * Lets operators create, update, remove and list services, and override the properties of their
+ * instances.
  *
- * <p>Fails: every stage with {@code FaultException}; methods that only read throw it until this
- * node has caught up. Thread: any; never blocks.
+ * <p>Errors are reported as a {@code FaultException}, which fails the returned stage or is thrown
+ * by methods without a stage. Reads fail until this node has caught up. The class is thread-safe
+ * and never blocks.
  */
 public final class ServiceCatalogService {
-    /** Numbers of registered services and instances. */
+    /** The numbers of registered services and instances. */
     public record Counts(int services, int instances) {}
 
     private final NamingValidator validator;
@@ -95,8 +96,8 @@ public final class ServiceCatalogService {
     }
 
     /**
-     * Updates a cluster of a service. If this ends its health checks, its unhealthy instances
-     * become healthy, because no check would do that later.
+     * Updates a cluster of a service. If this turns off the cluster's health checks, its unhealthy
+     * instances are marked healthy, because otherwise they would stay unhealthy forever.
      */
     public CompletionStage<Void> updateCluster(
             Caller caller, ServiceName service, InstanceCluster cluster) {
@@ -167,12 +168,12 @@ public final class ServiceCatalogService {
     }
 
     /**
-     * Sets the health of a persistent instance whose cluster has no health checks. Heartbeats and
-     * health checks decide that of all others.
+     * Sets the health of a persistent instance. Fails with {@code FailedPrecondition} if the
+     * instance's cluster has health checks.
      *
-     * <p>Fails: {@code FailedPrecondition}. In a cluster without health checks, only logs and
-     * succeeds if there is no such instance or it is ephemeral, since the next heartbeat would
-     * reset its health. Source: Nacos 2.5.1 and 3.0.3 (golden 12-naming-v1-service/hc-*).
+     * <p>If the instance does not exist or is ephemeral, the request is logged and succeeds without
+     * effect. The next heartbeat would reset the health of an ephemeral instance anyway. Nacos
+     * 2.5.1 and 3.0.3 do the same (golden 12-naming-v1-service/hc-*).
      */
     public CompletionStage<Void> markHealth(
             Caller caller, ServiceName service, Instance.Address target, boolean isHealthy) {
@@ -184,9 +185,9 @@ public final class ServiceCatalogService {
                     new Fault.FailedPrecondition(
                             Topic.SERVICE,
                             service.grouped(),
-                            "health cannot be set by hand: cluster "
+                            "health cannot be set by hand, because the cluster "
                                     + target.cluster()
-                                    + " has health checks, which decide it"));
+                                    + " has health checks; turn them off first"));
         }
         Optional<Instance> instance = view.flatMap(all -> all.find(target));
         if (instance.filter(one -> !one.ephemeral()).isPresent()) {
@@ -201,14 +202,17 @@ public final class ServiceCatalogService {
         return CompletableFuture.completedStage(null);
     }
 
-    /** Returns the overrides of the addresses of a service. */
+    /** Returns the instance overrides of a service, by address. */
     public CompletionStage<Map<Instance.Address, InstanceOverride>> overrides(
             Caller caller, ServiceName service) {
         writer.access().requireRead(caller, service);
         return stateMachine.overrides(service);
     }
 
-    /** Removes the override of an address, so that what its client has registered applies again. */
+    /**
+     * Removes the override of an address, so that the values that the client registered apply
+     * again.
+     */
     public CompletionStage<Void> resetOverride(
             Caller caller, ServiceName service, Instance.Address target) {
         writer.requireWrite(caller, service);
@@ -221,24 +225,27 @@ public final class ServiceCatalogService {
 
     /** Removes overrides of addresses that have had no instance for a long time. */
     public CompletionStage<Void> removeUnusedOverrides(InstanceOverride.Retention retention) {
-        // The next call retries those that are refused.
+        // If a removal is refused, the next call retries it.
         return stateMachine
                 .unusedOverrides(retention)
                 .thenAccept(all -> all.forEach(writer::append));
     }
 
-    /** Requires the right to read a service. Fails: {@code Denied}, thrown. */
+    /** Throws a {@code Denied} fault unless the caller may read the service. */
     public void requireRead(Caller caller, ServiceName service) {
         writer.access().requireRead(caller, service);
     }
 
-    /** Returns the current view; empty if the service does not exist. */
+    /** Returns the current view of a service, or empty if the service does not exist. */
     public Optional<EncodedValue<ServiceView>> find(Caller caller, ServiceName service) {
         writer.access().requireRead(caller, service);
         return stateMachine.findConclusively(service);
     }
 
-    /** Returns the current view. Fails: {@code NotFound}, thrown, if the service does not exist. */
+    /**
+     * Returns the current view of a service. Throws a {@code NotFound} fault if the service does
+     * not exist.
+     */
     public ServiceView get(Caller caller, ServiceName service) {
         return find(caller, service)
                 .map(EncodedValue::value)
@@ -273,7 +280,7 @@ public final class ServiceCatalogService {
                                 view -> Resource.of(view.value().name()));
     }
 
-    /** Counts what is known on this node, even before it has caught up. */
+    /** Counts the services and instances on this node, even if it has not caught up yet. */
     public Counts counts() {
         int services = 0;
         int instances = 0;
@@ -284,7 +291,7 @@ public final class ServiceCatalogService {
         return new Counts(services, instances);
     }
 
-    /** Counts the addresses of persistent instances; reads each instance. */
+    /** Counts the distinct addresses of persistent instances. This scans all instances. */
     public int persistentAddresses() {
         return (int)
                 stateMachine.services().stream()
@@ -295,7 +302,7 @@ public final class ServiceCatalogService {
                         .count();
     }
 
-    /** Returns the fault if an instance would get invalid metadata. */
+    /** Returns an error if the added metadata would make a target instance invalid. */
     private Optional<Fault> checkMetadata(
             ServiceView view, List<Instance.Address> targets, Map<String, String> added) {
         return view.instances().stream()

@@ -26,10 +26,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells what has happened to the instances of a service, and why. It asks all nodes, because only
- * one of them knows a reason.
+ * Reports what has happened to the instances of a service, and why. It queries all nodes, because
+ * often only one node knows the reason for an event.
  *
- * <p>Fails: {@code Denied}, thrown; never because of a node. Thread: any; never blocks.
+ * <p>Methods throw a {@code Denied} fault if the caller may not read the service. An unreachable
+ * node never causes a failure. The class is thread-safe and never blocks.
  */
 public record ServiceHistoryService(
         AccessControl access,
@@ -38,29 +39,30 @@ public record ServiceHistoryService(
         InstanceRecords here,
         Function<NodeId, InstanceRecords> peers) {
 
-    /** Event with the address of the node that knows most about its reason. */
+    /** An event, with the address of the node that knows most about its reason. */
     public record Entry(InstanceEvent event, String node) {}
 
     /**
-     * Events of a service, oldest first.
+     * The events of a service, oldest first.
      *
-     * @param silentNodes addresses of the nodes that did not answer, whose reasons are missing
+     * @param silentNodes the addresses of the nodes that did not answer, so that their information
+     *     is missing
      */
     public record History(List<Entry> entries, List<String> silentNodes) {}
 
-    /** Instance that is gone, with the best account of its removal. */
+    /** A removed instance, with the most informative event about its removal. */
     public record Gone(ServiceName service, Entry removal) {}
 
     /**
-     * Instances that were at an address, latest removal first.
+     * The removed instances for an address, with the latest removal first.
      *
-     * @param isTruncated whether a node may know more than it has returned
+     * @param isTruncated whether a node may have more removals than it returned
      */
     public record GoneInstances(List<Gone> all, boolean isTruncated, List<String> silentNodes) {}
 
     private record Place(ServiceName service, Instance.Address address) {}
 
-    /** {@code items} are absent if the node did not answer. */
+    /** The answer of one node. {@code items} is empty if the node did not answer. */
     private record Answer<T>(String node, Optional<List<T>> items) {
         List<T> known() {
             return items.orElse(List.of());
@@ -80,7 +82,10 @@ public record ServiceHistoryService(
         return new History(EventMerge.of(all), silentNodes(answers));
     }
 
-    /** Returns the instances that were at an address, in the services that the caller may read. */
+    /**
+     * Returns the removed instances that match an address filter, in the services that the caller
+     * may read.
+     */
     public CompletionStage<GoneInstances> gone(Caller caller, AddressFilter filter) {
         return askAll(records -> records.removals(filter))
                 .thenApply(answers -> gone(caller, answers));
@@ -117,7 +122,10 @@ public record ServiceHistoryService(
                 .toList();
     }
 
-    /** Returns the latest heartbeat or check of those instances that have one at any node. */
+    /**
+     * Returns the latest heartbeat or health check of each instance, across all nodes. Instances
+     * that have neither are left out.
+     */
     public CompletionStage<Map<Instance.Address, InstanceRecords.Contact>> contacts(
             Caller caller, ServiceName service, List<Instance> instances) {
         access.requireRead(caller, service);
@@ -137,7 +145,7 @@ public record ServiceHistoryService(
                                                         latest)));
     }
 
-    /** Returns the last known address of a node, or else its id. */
+    /** Returns the last known address of a node, or its id if no address is known. */
     public String nameOf(NodeId node) {
         return nodeAddresses.nameOf(node);
     }

@@ -12,22 +12,22 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Subscriptions to services, for all client protocols.
+ * Manages subscriptions to services for all client protocols.
  *
- * <p>Thread: any; never blocks.
+ * <p>The class is thread-safe and never blocks.
  */
 public record SubscriptionService(
         NamingValidator validator, InstanceService instances, PushDispatcher dispatcher) {
 
     /**
-     * Notifies {@code channel} of changes of a service from now on, and returns its current
-     * instances. They are read after subscribing, so that no change in between is missed.
+     * Subscribes {@code channel} to the changes of a service, and returns the current instances.
+     * The instances are read after subscribing, so that no change is missed.
      *
-     * <p>Fails: {@link FaultException} with {@code Invalid} or {@code TooLarge}, or while this node
-     * may lack instances of the service. Then there is no subscription.
+     * <p>Throws a {@link FaultException}, without subscribing, if a name is invalid or too long, or
+     * if this node may be missing instances of the service.
      *
-     * @param clusters as spelt by the client, which expects the same text in notifications; each
-     *     spelling is a separate subscription
+     * @param clusters the cluster list exactly as the client sent it. The client expects the same
+     *     text in notifications, so each spelling is a separate subscription.
      */
     public ServiceList subscribe(
             Caller caller, ServiceName service, String clusters, PushChannel channel) {
@@ -39,12 +39,12 @@ public record SubscriptionService(
         return instances.list(service);
     }
 
-    /** Returns the current instance list on this node, to be sent to one client at once. */
+    /** Returns this node's current instance list, for sending to one client immediately. */
     public ServiceList list(ServiceName service) {
         return instances.list(service);
     }
 
-    /** Ends one subscription; no effect if there is none. */
+    /** Ends a subscription, if it exists. */
     public void unsubscribe(ServiceName service, String clusters, PushChannel channel) {
         dispatcher.unsubscribe(service, clusters, channel);
     }
@@ -59,7 +59,10 @@ public record SubscriptionService(
         return dispatcher.subscriptions();
     }
 
-    /** Returns the services that a client of this node subscribes to; empty if it has none. */
+    /**
+     * Returns the services that a client of this node subscribes to, or empty if it has no
+     * subscriptions.
+     */
     public CompletionStage<Optional<Set<ServiceName>>> subscribedBy(String subscriberId) {
         return dispatcher.subscribedBy(subscriberId);
     }

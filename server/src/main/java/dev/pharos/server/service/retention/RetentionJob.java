@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * Periodically removes old history, unused instance overrides, and namespaces that were still in
- * use when their removal was requested, and are empty now. In a cluster only the leader does it. A
- * failed run needs no retry, because the next one removes the same.
+ * Periodically removes old history rows and unused instance overrides. It also completes the
+ * postponed removals of namespaces that have become empty.
+ *
+ * <p>In a cluster, only the leader runs this job. A failed run is not retried, because the next run
+ * does the same work.
  */
 public record RetentionJob(
         NodeRuntime runtime,
@@ -23,11 +25,11 @@ public record RetentionJob(
     private static final Duration INTERVAL = Duration.ofMinutes(10);
 
     /**
-     * Retention limits.
+     * The retention limits.
      *
-     * @param history maximum age of history rows
-     * @param versions maximum number of history rows of each configuration
-     * @param overrides retention of overrides whose instance does not exist
+     * @param history the maximum age of history rows
+     * @param versions the maximum number of history rows for each configuration
+     * @param overrides how long to keep an override whose instance does not exist
      */
     public record Retention(Duration history, int versions, InstanceOverride.Retention overrides) {}
 

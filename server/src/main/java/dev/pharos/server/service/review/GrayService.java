@@ -23,27 +23,32 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Steps of the gray release of one configuration: start or widen, then promote or stop. In a
- * protected namespace these are direct writes; there a request has a gray release of its own.
+ * Starts, widens, promotes and stops the gray release of a single configuration.
  *
- * <p>Fails: throws {@code FaultException}. Thread: any; blocks.
+ * <p>These steps are direct writes, so a protected namespace restricts them. In such a namespace,
+ * use the gray release of a change request instead.
+ *
+ * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe, and its methods
+ * block.
  */
 public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceGuard guard) {
 
-    /** Returns the rule for some addresses and a share of all others. */
+    /** Returns a rule that selects the given addresses and a percentage of all other clients. */
     public static AddressRule rule(List<String> addresses, Optional<Integer> percent) {
         if (addresses.isEmpty() && percent.isEmpty()) {
             throw FaultException.invalid(
-                    "addresses or percent", "", "the clients that get the gray release");
+                    "addresses or percent",
+                    "",
+                    "at least one of them, to select the clients for the gray release");
         }
         return new AddressRule(
                 String.join(",", addresses) + percent.map(share -> "," + share + "%").orElse(""));
     }
 
     /**
-     * Starts the gray release by address, or gives it to other clients.
+     * Starts the gray release by address, or changes which clients get it.
      *
-     * @param text absent: the content that it has
+     * @param text the content, or empty to keep the content of the existing gray release
      */
     public void release(Caller caller, ConfigKey key, Optional<String> text, AddressRule rule) {
         writer.catchUp();
@@ -65,10 +70,10 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
     }
 
     /**
-     * Makes a gray release the formal version, and ends it.
+     * Publishes the content of a gray release as the formal version, and ends the gray release.
      *
-     * @param md5 of the gray release as the caller has seen it
-     * @param isForced whether it may replace a formal version that is newer than the gray release
+     * @param md5 the md5 that the caller expects the gray release to have
+     * @param isForced whether to replace a formal version that is newer than the gray release
      */
     public void promote(
             Caller caller, ConfigKey key, String name, Optional<String> md5, boolean isForced) {
@@ -89,9 +94,9 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
                             Fault.Topic.REQUEST,
                             "configuration",
                             key.toString(),
-                            "it was published for all after the gray release began, and"
-                                    + " promoting would undo that; compare both, and force"
-                                    + " it if that is meant"));
+                            "it was published for all after the gray release began, and promoting"
+                                    + " would undo that publication; compare the two versions, and"
+                                    + " force the promotion if you still want it"));
         }
         ConfigContent content = gray.content();
         String type =
@@ -123,8 +128,8 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
     }
 
     /**
-     * Ends a gray release. No request can name one, so administrators may also where it is
-     * protected.
+     * Ends a gray release. Administrators may do this even in a protected namespace, because a
+     * change request cannot stop an arbitrary gray release.
      */
     public void stop(Caller caller, ConfigKey key, String name) {
         await(guard.ready());
@@ -136,8 +141,8 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
                     "stop",
                     "the gray release of "
                             + key
-                            + ": the namespace is protected. Stop it at its change"
-                            + " request, or ask an administrator");
+                            + ": the namespace is protected. Stop the gray release through its"
+                            + " change request, or ask an administrator");
         }
         writer.stopGray(known, key, name);
     }

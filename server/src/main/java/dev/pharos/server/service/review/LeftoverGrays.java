@@ -15,21 +15,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds gray releases that clients still get although their reason has ended. A removal through an
- * API of Nacos leaves them behind. An older dump of the database can bring them back.
+ * Finds leftover gray releases, which clients still get although the configuration was removed or
+ * the change request was closed.
  *
- * <p>Thread: any; never blocks.
+ * <p>A removal through Nacos' APIs leaves gray releases behind, and loading an old database dump
+ * can bring them back. The class is thread-safe and never blocks.
  */
 public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
     /**
-     * A gray release counts as left over after this time if the history shows no regular version.
-     * It cannot count at once, because a configuration can begin as a gray release.
+     * If the history shows no formal version, a gray release counts as leftover after this time.
+     * The delay is needed because a new configuration can start as a gray release.
      */
     private static final Duration LEFTOVER_AGE_MIN = Duration.ofDays(1);
 
     /**
-     * Returns one finding for each cause. It counts the configurations, and names the first of
-     * them.
+     * Returns one finding for each cause. A finding gives the number of affected configurations,
+     * and names the first of them.
      */
     public List<Findings.Finding> check() {
         if (configs.withGrays().isEmpty() || requests.log().stateMachine().isStale()) {
@@ -69,9 +70,11 @@ public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
     }
 
     /**
-     * Returns a gray release whose formal version was removed. A configuration may also begin as a
-     * gray release; that gray release is newer than any removal in the history. If the history was
-     * purged, every old gray release counts.
+     * Returns a gray release whose formal version was removed.
+     *
+     * <p>A gray release that is newer than the last removal does not count, because a new
+     * configuration can start as a gray release. If the history was purged, every old gray release
+     * counts.
      */
     private Optional<GrayRelease> leftByRemoval(ConfigView view) {
         if (view.formal().isPresent()) {

@@ -15,11 +15,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Applies the safeguards of namespaces to direct writes, including the safeguards that only the
- * database still has.
+ * Applies the safeguards of namespaces to direct writes. This includes lost safeguards, which exist
+ * only in the database.
  *
- * @param userOfToken fails with {@code FaultException} for a token that is not valid
- * @param takesWrites whether the replicated log has a leader and takes writes
+ * @param userOfToken returns the user of a token, and throws a {@code FaultException} if the token
+ *     is not valid
+ * @param takesWrites returns whether the replicated log has a leader and accepts writes
  */
 public record NamespaceGuard(
         ReviewLog log,
@@ -45,8 +46,8 @@ public record NamespaceGuard(
     }
 
     /**
-     * Refuses a change of the endpoints of an MCP server or an agent in a protected namespace,
-     * unless the caller is exempt. Fails: throws {@code Denied}.
+     * Throws a {@code Denied} fault if the caller tries to change the endpoints of an MCP server or
+     * an agent in a protected namespace, and has no exempt role.
      */
     public void admitEndpoints(Caller caller, ServiceName service) {
         log.stateMachine().requireCaughtUp();
@@ -60,8 +61,7 @@ public record NamespaceGuard(
                     "change",
                     "the endpoints "
                             + service
-                            + ": the namespace is protected. Log in as a user of an exempt"
-                            + " role");
+                            + ": the namespace is protected. Log in as a user with an exempt role");
         }
         log.access().requireWrite(known, service);
     }
@@ -76,11 +76,11 @@ public record NamespaceGuard(
             throw FaultException.denied(
                     "change",
                     key
-                            + " directly: the namespace is protected. Make a change"
-                            + " request: in the console, with pharos config put"
-                            + " --request NOTE, or at /v3/admin/ops/request"
+                            + " directly: the namespace is protected. Make a change request in the"
+                            + " console, with pharos config put --request NOTE, or at"
+                            + " /v3/admin/ops/request"
                             + (known.user().isEmpty()
-                                    ? ". Users of exempt roles have to log in"
+                                    ? ". If you have an exempt role, log in first"
                                     : ""));
         }
         log.access().requireWrite(known, key);
@@ -88,8 +88,11 @@ public record NamespaceGuard(
     }
 
     /**
-     * Without a leader only a database takes writes, and the marks from before the restart count. A
-     * node with a new data folder has none, so it refuses.
+     * Completes when this node knows the safeguards.
+     *
+     * <p>Without a leader, configurations in a database can still be written. The node then uses
+     * the safeguards that it had before its restart. A node with a new data folder has no such
+     * state, so it refuses the writes.
      */
     @Override
     public CompletionStage<Void> ready() {
@@ -100,7 +103,8 @@ public record NamespaceGuard(
     }
 
     /**
-     * Waits until this node has all requests and safeguards that were acknowledged before. Blocks.
+     * Waits until this node has all change requests and safeguards that were acknowledged before
+     * the call.
      */
     void catchUp() {
         log.catchUp();
@@ -121,7 +125,9 @@ public record NamespaceGuard(
                 .isPresent();
     }
 
-    /** Returns the caller with the user of its token, also where its API needs no login. */
+    /**
+     * Returns the caller with the user from its token filled in, even if its API needs no login.
+     */
     Caller identify(Caller caller) {
         try {
             return caller.token().map(userOfToken).map(caller::withUser).orElse(caller);
@@ -131,7 +137,8 @@ public record NamespaceGuard(
     }
 
     /**
-     * As {@link #identify}. Fails: {@code Unauthenticated} without a user in a protected namespace.
+     * Works like {@link #identify}, but throws an {@code Unauthenticated} fault if the namespace is
+     * protected and the caller is not logged in.
      */
     Caller requireLogin(Caller caller, Namespace namespace) {
         Caller known = identify(caller);

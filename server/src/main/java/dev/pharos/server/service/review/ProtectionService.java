@@ -14,11 +14,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Sets and ends the safeguards of namespaces: their protection and their syntax check.
+ * Turns the safeguards of namespaces on and off. There are two safeguards, the protection and the
+ * syntax check.
  *
- * <p>Fails: throws {@code FaultException}. Thread: any; changes block.
+ * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe, and changes block the
+ * caller.
  *
- * @param hasDatabase whether the configurations are in the tables of a Nacos
+ * @param hasDatabase whether the configurations are stored in Nacos' database tables
  */
 public record ProtectionService(
         ReviewLog log, NamespaceGuard guard, NamespaceService namespaces, boolean hasDatabase) {
@@ -26,7 +28,7 @@ public record ProtectionService(
     private static final int ROLES_MAX = 50;
     private static final int ROLE_MAX = 128;
 
-    /** Returns the protections of all namespaces, which every user may know. */
+    /** Returns the protections of all namespaces. Every user may read them. */
     public List<Protection> all() {
         Stream<Protection> lost =
                 lost(Safeguard.Kind.PROTECTION)
@@ -42,7 +44,9 @@ public record ProtectionService(
                 .toList();
     }
 
-    /** Returns the namespaces that check the syntax of direct writes, which every user may know. */
+    /**
+     * Returns the namespaces that check the syntax of direct writes. Every user may read this list.
+     */
     public List<Namespace> syntaxChecked() {
         return Stream.concat(
                         log.view().syntaxChecked().values().stream(),
@@ -79,8 +83,8 @@ public record ProtectionService(
     }
 
     /**
-     * Ends a safeguard. The log cannot end a lost safeguard, so that is removed from the database
-     * first.
+     * Turns a safeguard off. A lost safeguard is first removed from the database, because the log
+     * does not know it.
      */
     private void end(Caller caller, Safeguard safeguard, ReviewCommand command) {
         if (guard.isLost(safeguard.kind(), safeguard.namespace())) {
@@ -94,10 +98,11 @@ public record ProtectionService(
     }
 
     /**
-     * Protects a namespace, or changes its protection. Returns what the administrator should know.
+     * Protects a namespace, or changes its protection. Returns notices to show to the
+     * administrator.
      *
-     * @param color absent: as it is, or the first one
-     * @param exemptRoles absent: as they are, or none
+     * @param color the color, or empty to keep the current or default color
+     * @param exemptRoles the exempt roles, or empty to keep the current roles
      */
     public List<String> protect(
             Caller given,
@@ -126,7 +131,10 @@ public record ProtectionService(
         return notices(protection);
     }
 
-    /** Ends the protection of a namespace. Fails: {@code NotFound} if it has none. */
+    /**
+     * Turns off the protection of a namespace. Fails with {@code NotFound} if the namespace is not
+     * protected.
+     */
     public void unprotect(Caller given, Namespace namespace) {
         Caller caller = administrator(given, namespace);
         if (!guard.isProtected(namespace)) {
@@ -138,7 +146,10 @@ public record ProtectionService(
                 new ReviewCommand.Unprotect(namespace, log.stamp(caller)));
     }
 
-    /** A protection holds against callers without a login also where their API needs none. */
+    /**
+     * Requires an administrator, and returns the identified caller. In a protected namespace the
+     * caller must be logged in, even if its API needs no login.
+     */
     private Caller administrator(Caller caller, Namespace namespace) {
         log.access().requireAdmin(caller, "namespaces");
         guard.catchUp();
@@ -158,7 +169,7 @@ public record ProtectionService(
         }
         for (String role : roles) {
             if (role.length() > ROLE_MAX) {
-                throw FaultException.tooLarge("name of a role", role.length(), ROLE_MAX);
+                throw FaultException.tooLarge("length of a role name", role.length(), ROLE_MAX);
             }
         }
     }
@@ -166,10 +177,10 @@ public record ProtectionService(
     private List<String> notices(Protection protection) {
         List<String> notices = new ArrayList<>();
         notices.add(
-                "Direct writes are refused on every API, also those without a login. Programs that"
-                        + " publish here (pipelines, Dubbo, Sentinel), and MCP servers and agents"
-                        + " that register their endpoints, have to log in as a user of an exempt"
-                        + " role, with the permission to write here.");
+                "Direct writes are refused on every API, including APIs that need no login."
+                        + " Programs that publish to this namespace (pipelines, Dubbo, Sentinel)"
+                        + " must log in as a user with an exempt role and write permission. So must"
+                        + " MCP servers and agents that register their endpoints.");
         notices.add(
                 hasDatabase
                         ? "Protection does not stop changes made by SQL, or by a Nacos that"

@@ -14,14 +14,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Gray release of a request. The log records it before the store has it, so that after any failure
- * the request still knows that it has one to stop. An equal one of others does not count.
+ * Manages the gray release of a change request.
  *
- * <p>Fails: throws {@code FaultException}. Thread: any; changes block.
+ * <p>The release is recorded in the replicated log before it is written to the store. So after any
+ * failure, the request still knows that it has a gray release to stop. An identical gray release
+ * that somebody else started does not belong to the request.
+ *
+ * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe, and changes block the
+ * caller.
  */
 public record RequestGray(ReviewLog log, ChangeWriter writer) {
 
-    /** Returns the rule of the gray release that has the contents of a request now. */
+    /** Returns the rule of the request's current gray release, if it has one. */
     public Optional<GrayRelease.Rule> rule(ChangeRequest request) {
         if (!request.wasReleased(request.revision())) {
             return Optional.empty();
@@ -60,11 +64,15 @@ public record RequestGray(ReviewLog log, ChangeWriter writer) {
         ChangeRequest now = log.find(request.id());
         if (now.revision() != request.revision() || !now.status().isPending()) {
             stop(caller, request);
-            throw ReviewLog.refusal(now, "it has changed meanwhile; look at it again");
+            throw ReviewLog.refusal(
+                    now, "it was changed while its gray release was starting; review it again");
         }
     }
 
-    /** Stops the gray release of a revision, which need not be the current one, if it has one. */
+    /**
+     * Stops the gray release of the given revision of a request, if it has one. The revision does
+     * not have to be the current revision.
+     */
     void stop(Caller caller, ChangeRequest request) {
         if (log.find(request.id()).wasReleased(request.revision())) {
             writer.catchUp();
@@ -73,7 +81,8 @@ public record RequestGray(ReviewLog log, ChangeWriter writer) {
     }
 
     /**
-     * Returns the changes of a request; for a closed one without those that another has released.
+     * Returns the changes whose gray releases belong to this request. For a closed request,
+     * configurations that a pending request has released are left out.
      */
     private List<ConfigChange> owned(ChangeRequest request) {
         if (request.status().isPending()) {

@@ -23,15 +23,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes requests, which are in the replicated log, to the store of configurations, which may be
- * a database. It takes three steps: the log freezes the request and numbers the publication, the
- * store applies the changes together with that number, and the log records the result.
+ * Publishes change requests. Requests are in the replicated log, but configurations may be in a
+ * database, so a publication takes three steps. First the log freezes the request and assigns a
+ * publication number. Then the store applies the changes together with that number. Finally the log
+ * records the result.
  *
- * <p>Only the node that was asked sends the changes, and only once. If its result does not come,
- * the leader cancels the number in the store, which tells whether the changes were applied and
- * makes sure that they never will be otherwise.
+ * <p>Only the node that received the call sends the changes, and it sends them only once. If no
+ * result is recorded, the leader cancels the number in the store. The store then reports whether it
+ * has applied the changes, and never applies them later.
  *
- * <p>Fails: throws {@code FaultException}. Thread: any; blocks.
+ * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe, and its methods
+ * block.
  */
 public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWriter writer) {
 
@@ -39,10 +41,10 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWrite
 
     private static final Duration WATCH_INTERVAL = Duration.ofSeconds(2);
 
-    /** Looks of the leader at one publication after which it cancels that. */
+    /** The leader cancels a publication after it has seen it unfinished in this many checks. */
     private static final int LOOKS_MAX = 4;
 
-    /** Time for which a publication waits for others. */
+    /** The longest time that a publication waits for other publications to finish. */
     private static final Duration TURN_MAX = Duration.ofSeconds(10);
 
     private static final Duration TURN_PAUSE = Duration.ofMillis(20);
@@ -76,7 +78,7 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWrite
         return request.id();
     }
 
-    /** Refuses a request that would undo a later change. */
+    /** Refuses a request if one of its configurations has changed since the request was saved. */
     void requireCurrent(Caller caller, ChangeRequest request) {
         List<ConfigKey> outdated = planner.outdated(caller, request.proposal().changes());
         if (!outdated.isEmpty()) {
@@ -105,7 +107,10 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWrite
         }
     }
 
-    /** Returns whether the log has the result; otherwise the leader records it later. */
+    /**
+     * Records the result of a publication, and returns whether that succeeded. If it failed, the
+     * leader records the result later.
+     */
     private boolean end(Caller caller, long publication, Optional<String> failure) {
         try {
             log.append(caller, new EndPublication(publication, failure, log.stamp(caller)));
@@ -130,7 +135,10 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWrite
                                         + configs));
     }
 
-    /** Settles interrupted publications from now on, while this node leads. Never blocks. */
+    /**
+     * Starts watching for interrupted publications, and resolves them while this node is the
+     * leader. Never blocks.
+     */
     public void start(BooleanSupplier leads) {
         watch(leads, 0, 0);
     }
@@ -157,7 +165,7 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWrite
             LOG.info(
                     "the publication of request={} was interrupted: {}",
                     publication.request(),
-                    isApplied ? "it had been made" : "nothing was published");
+                    isApplied ? "its changes had already been applied" : "nothing was published");
             Author by = publication.by().author();
             Caller caller = new Caller(by.ip(), "", "", by.user());
             Optional<String> failure =
@@ -168,8 +176,11 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWrite
             if (end(caller, publication.number(), failure) && isApplied) {
                 audit(caller, log.find(publication.request()));
             }
-        } catch (FaultException e) { // a finding names the store that is away
-            LOG.debug("request={} is not settled yet: {}", publication.request(), e.getMessage());
+        } catch (FaultException e) { // the unreachable store is already reported as a finding
+            LOG.debug(
+                    "cannot resolve the interrupted publication of request={} yet: {}",
+                    publication.request(),
+                    e.getMessage());
         }
     }
 }

@@ -33,10 +33,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Use cases of change requests. Reading or commenting on one needs the right to read all its
- * configurations; everything else also needs the right to change them.
+ * The use cases of change requests. To read or comment on a request, a caller needs read permission
+ * for all its configurations. All other operations also need write permission.
  *
- * <p>Fails: throws {@code FaultException}. Thread: any; blocks.
+ * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe, and its methods
+ * block.
  */
 public record RequestService(
         ReviewLog log,
@@ -48,15 +49,15 @@ public record RequestService(
 
     private static final int TEXT_MAX = 2_000;
 
-    /** When a new request is published. */
+    /** Decides when a new request is published. */
     public enum Start {
-        /** When somebody publishes it. */
+        /** The request waits until somebody publishes it. */
         REVIEW,
-        /** At once; refused where it needs an approval. */
+        /** The request is published immediately. This is refused if it needs an approval. */
         PUBLISH
     }
 
-    /** What a user can do with a request. */
+    /** An operation that a user can perform on a request. */
     public enum Operation {
         COMMENT,
         REVISE,
@@ -84,14 +85,17 @@ public record RequestService(
         return request;
     }
 
-    /** Returns the configurations whose later changes keep a request from being published. */
+    /**
+     * Returns the configurations that have changed since the request was saved. They prevent its
+     * publication.
+     */
     public List<ConfigKey> outdated(Caller caller, ChangeRequest request) {
         return request.status().isUnfinished()
                 ? planner.outdated(caller, request.proposal().changes())
                 : List.of();
     }
 
-    /** Returns what the caller can do with a request now, so that only that is offered. */
+    /** Returns the operations that the caller can currently perform on a request. */
     public List<Operation> operations(Caller caller, ChangeRequest request) {
         Caller known = guard.identify(caller);
         if (known.user().isEmpty() && guard.isProtected(request.namespace())) {
@@ -125,7 +129,10 @@ public record RequestService(
         };
     }
 
-    /** Creates a request; absent if it is to be published at once, and would change nothing. */
+    /**
+     * Creates a request. Returns empty if the request was to be published immediately but would
+     * change nothing.
+     */
     public Optional<ChangeRequest> create(
             Caller caller,
             Namespace namespace,
@@ -188,7 +195,12 @@ public record RequestService(
         return close(opened, revise, fits(Operation.REVISE, known, opened.request()));
     }
 
-    /** {@code place} names a configuration and a line; it is empty for the whole request. */
+    /**
+     * Adds a comment to a request.
+     *
+     * @param place the configuration and line that the comment refers to, or an empty string for
+     *     the whole request
+     */
     public ChangeRequest comment(Caller caller, long id, String text, String place) {
         requireShort("text", text);
         requireShort("place", place);
@@ -220,7 +232,9 @@ public record RequestService(
         if (!opened.request().author().equals(known.user()) && !log.access().isAdmin(known)) {
             throw FaultException.denied(
                     "withdraw",
-                    "change request " + id + ": only its author or an administrator can");
+                    "change request "
+                            + id
+                            + ": only its author or an administrator can withdraw it");
         }
         return close(
                 opened,
@@ -229,8 +243,9 @@ public record RequestService(
     }
 
     /**
-     * Ends the approval of a revision, and the gray release that the approval allowed. The gray
-     * release is stopped first, so the request stays as it is if the store is unreachable.
+     * Appends a command that revises, rejects or withdraws a request, and stops the request's gray
+     * release. The gray release is stopped first, so the request stays unchanged if the store is
+     * unreachable.
      *
      * @param isAllowed whether the log is expected to accept the command
      */
@@ -279,13 +294,17 @@ public record RequestService(
         }
     }
 
-    /** {@code revision} is the one that the caller has seen; absent: the current one. */
+    /**
+     * Publishes a request.
+     *
+     * @param revision the revision that the caller has seen, or empty for the current revision
+     */
     public ChangeRequest publish(Caller caller, long id, Optional<Integer> revision) {
         Opened opened = open(caller, id, Action.WRITE);
         Caller known = opened.caller();
         ChangeRequest request = opened.request();
         await(guard.ready());
-        // The log does not know a lost protection, so it would accept the publication.
+        // Check a lost protection here. The log does not know it, and would accept the publication.
         if (request.status() == Status.OPEN
                 && guard.isLost(Safeguard.Kind.PROTECTION, request.namespace())) {
             throw ReviewLog.refusal(
@@ -305,8 +324,8 @@ public record RequestService(
     }
 
     /**
-     * Makes the request that undoes a published one, and returns it. It is published at once,
-     * unless it needs an approval.
+     * Creates and returns a request that reverts a published request. The new request is published
+     * immediately, unless it needs an approval.
      */
     public ChangeRequest rollBack(Caller caller, long id) {
         Opened opened = open(caller, id, Action.WRITE);
@@ -340,7 +359,10 @@ public record RequestService(
                 guard.needsNoApproval(known, request.namespace()) ? Start.PUBLISH : Start.REVIEW);
     }
 
-    /** Gives the contents of a request that could be published to some clients, or to others. */
+    /**
+     * Starts the gray release of a request, or changes which clients get it. The request must be
+     * ready to be published.
+     */
     public ChangeRequest release(
             Caller caller, long id, Optional<Integer> revision, GrayRelease.AddressRule rule) {
         requireShort("addresses", rule.ips());
@@ -375,7 +397,7 @@ public record RequestService(
         return opened.request();
     }
 
-    /** Request as the log has it now, with a caller who may work on it. */
+    /** The current state of a request, with a caller whose permissions have been checked. */
     private record Opened(Caller caller, ChangeRequest request) {}
 
     private Opened open(Caller caller, long id, Action action) {

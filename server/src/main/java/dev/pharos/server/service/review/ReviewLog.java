@@ -19,9 +19,10 @@ import dev.pharos.server.state.SubjectMachine;
 import java.util.stream.Stream;
 
 /**
- * The replicated log of requests and protections, with the state that it leads to.
+ * Gives access to change requests and protections in the replicated log. It appends their commands
+ * and reads the resulting state.
  *
- * <p>Fails: throws {@code FaultException}. Thread: any.
+ * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe.
  */
 public record ReviewLog(
         NodeRuntime runtime,
@@ -34,7 +35,7 @@ public record ReviewLog(
         return stateMachine.view();
     }
 
-    /** Returns all requests with their contents in clear, oldest first. */
+    /** Returns all requests with their contents decrypted, oldest first. */
     Stream<ChangeRequest> requests() {
         return view().requests().values().stream().map(request -> request.map(decryption));
     }
@@ -43,7 +44,10 @@ public record ReviewLog(
         return commands.access();
     }
 
-    /** Returns a request; waits for the log if it may be too new for this node. */
+    /**
+     * Returns a request. If the id is newer than this node's state, it first waits for the node to
+     * catch up.
+     */
     ChangeRequest find(long id) {
         if (id > view().counters().request()) {
             catchUp();
@@ -58,12 +62,12 @@ public record ReviewLog(
                                                 Fault.Topic.REQUEST, Long.toString(id))));
     }
 
-    /** Waits until this node has everything that was acknowledged before. */
+    /** Waits until this node has applied all commands that were acknowledged before the call. */
     void catchUp() {
         await(commands.log().barrier());
     }
 
-    /** Blocks. */
+    /** Appends a command and waits for its outcome. */
     ReviewOutcome.Done append(Caller caller, ReviewCommand command) {
         return (ReviewOutcome.Done) await(commands.append(caller, command));
     }

@@ -20,24 +20,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a copy of the safeguards in the database, and finds the safeguards that the cluster has
+ * Keeps a copy of the safeguards in the database, and detects the safeguards that the cluster has
  * lost.
  *
  * <p>Safeguards are in the replicated log, but the configurations that they guard may be in a
- * database. The database can outlive the log: all data folders are lost, or an older backup is
- * restored. A safeguard that only the database has is <i>lost</i>. It stays in force until an
- * administrator sets it again or ends it.
+ * database. The database can outlive the log, for example if all data folders are lost or an older
+ * backup is restored. A safeguard that exists only in the database is called <i>lost</i>. It still
+ * applies until an administrator sets it again or turns it off.
  *
  * <p>A node removes a safeguard from the database only after it has seen that safeguard end in the
  * log. Every node watches for this, because the node that ended the safeguard may run an older
- * release. Thread: any.
+ * release. The class is thread-safe.
  */
 public final class SafeguardCopy {
     private static final Logger LOG = LoggerFactory.getLogger(SafeguardCopy.class);
 
     /**
-     * Calls of {@link #check} after which the database is read again, although nothing has changed
-     * here.
+     * The database is read again after this many calls of {@link #check}, even if nothing has
+     * changed in the log.
      */
     private static final int CHECKS_BETWEEN_READS = 10;
 
@@ -45,18 +45,18 @@ public final class SafeguardCopy {
     private final Optional<SafeguardStore> store;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** Safeguards of the log when this node last looked. */
+    /** The safeguards that were in the log at the last check. */
     private Set<Safeguard> active = Set.of();
 
-    /** Safeguards that have ended, and that the database may still have. */
+    /** The safeguards that have been turned off, but may still be in the database. */
     private final Set<Safeguard> ended = new HashSet<>();
 
     private volatile Set<Safeguard> lost = Set.of();
     private volatile boolean isRead;
 
     /**
-     * Safeguards that both the log and the database had after the last update; absent if that
-     * update failed.
+     * The safeguards that were in both the log and the database after the last update, or empty if
+     * that update failed.
      */
     private volatile Optional<Set<Safeguard>> copied = Optional.empty();
 
@@ -64,8 +64,8 @@ public final class SafeguardCopy {
     private int checksSinceRead;
 
     /**
-     * Creates the copy. Without a store, the log and the configurations can only be lost together,
-     * and this class does nothing.
+     * Creates the copy. Without a store it does nothing, because the safeguards and the
+     * configurations are then in the same log and can only be lost together.
      */
     public SafeguardCopy(ReviewLog log, Optional<SafeguardStore> store) {
         this.log = log;
@@ -73,7 +73,7 @@ public final class SafeguardCopy {
         this.isRead = store.isEmpty();
     }
 
-    /** Returns the safeguards that only the database has. Never blocks. */
+    /** Returns the safeguards that exist only in the database. Never blocks. */
     Set<Safeguard> lost() {
         return lost;
     }
@@ -86,8 +86,8 @@ public final class SafeguardCopy {
     }
 
     /**
-     * Updates the copy if that is due, and returns the findings. It is called once a second, and
-     * blocks.
+     * Updates the copy if necessary, and returns the findings. It is called once a second, and may
+     * block.
      */
     public List<Findings.Finding> check() {
         checksSinceRead++;
@@ -102,20 +102,20 @@ public final class SafeguardCopy {
     }
 
     /**
-     * Removes a safeguard from the database, also a lost one. Blocks. Fails: throws {@code
-     * FaultException}.
+     * Removes a safeguard from the database, even if it is a lost safeguard. Blocks the caller, and
+     * throws a {@code FaultException} on failure.
      */
     void remove(Safeguard safeguard) {
         store.ifPresent(database -> database.remove(safeguard));
     }
 
-    /** Updates the copy now. If that fails, a later {@link #check} repeats it. Blocks. */
+    /** Updates the copy now. If that fails, a later {@link #check} retries. Blocks the caller. */
     void updateOrPostpone() {
         try {
             store.ifPresent(this::update);
         } catch (FaultException e) {
             copied = Optional.empty();
-            LOG.debug("the safeguards are copied to the database later: {}", e.getMessage());
+            LOG.debug("cannot copy the safeguards to the database, will retry: {}", e.getMessage());
             if (e.fault() instanceof Fault.Denied denied) {
                 findings =
                         List.of(FindingKind.SAFEGUARD_NOT_STORED.at("database", denied.message()));
@@ -126,7 +126,7 @@ public final class SafeguardCopy {
     private void update(SafeguardStore database) {
         Set<Safeguard> stored = read();
         if (!stored.equals(inLog())) {
-            log.catchUp(); // an outdated view would store a safeguard that has ended
+            log.catchUp(); // a stale view could store a safeguard that was already turned off
         }
         lock.lock();
         try {
@@ -148,7 +148,7 @@ public final class SafeguardCopy {
     }
 
     /**
-     * Reads the database, and notes which safeguards have ended and which are lost. Returns the
+     * Reads the database, and records which safeguards have ended and which are lost. Returns the
      * stored safeguards.
      */
     private Set<Safeguard> read() {
@@ -174,8 +174,8 @@ public final class SafeguardCopy {
     }
 
     /**
-     * Notes the safeguards that have ended since the last call. Changes that a node replays after
-     * its start are old, and do not count.
+     * Records the safeguards that have ended since the last call. Old changes that a node replays
+     * at startup are ignored.
      */
     private void noteEnded() {
         if (!log.stateMachine().isStale()) {

@@ -17,15 +17,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Addresses at which a version is offered, as the instances of a service.
+ * Stores the addresses of an MCP server or agent version as the instances of a service.
  *
- * <p>Fails: every stage with {@code FaultException}. Thread: any; never blocks.
+ * <p>Errors fail the returned stage with a {@code FaultException}. The class is thread-safe and
+ * never blocks.
  */
 public record VersionEndpoints(InstanceService instances, ServiceCatalogService catalog) {
     public static final String MCP_GROUP = "mcp-endpoints";
     public static final String AGENT_GROUP = "agent-endpoints";
 
-    /** The addresses may only be reachable for clients, and are then listed all the same. */
+    /**
+     * A cluster without health checks. The addresses may be reachable for clients but not for this
+     * node, and must still be listed.
+     */
     private static final InstanceCluster UNCHECKED =
             new InstanceCluster(
                     Instance.DEFAULT_CLUSTER,
@@ -34,7 +38,7 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
                     true,
                     new TreeMap<>());
 
-    /** Connection of a client that offers a version. */
+    /** The connection of a client that offers a version. */
     public record Connection(Caller caller, ClientId id) {}
 
     /**
@@ -44,14 +48,17 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
         return service.group().equals(MCP_GROUP) || service.group().equals(AGENT_GROUP);
     }
 
-    /** Returns the instances that clients can use. */
+    /** Returns the instances that are healthy and enabled. */
     public List<Instance> usable(Caller caller, ServiceName service) {
         return instances.view(caller, service).value().instances().stream()
                 .filter(instance -> instance.healthy() && instance.enabled())
                 .toList();
     }
 
-    /** Registers an address that a publisher has given, in place of earlier ones. */
+    /**
+     * Registers the address that a publisher has given as a persistent instance, replacing earlier
+     * persistent instances.
+     */
     public CompletionStage<Void> replace(
             Caller caller, ServiceName service, Instance.Address address) {
         Instance instance =
@@ -77,13 +84,16 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
                 .thenCompose(_ -> deregister(caller, service, former));
     }
 
-    /** Registers the addresses of a client in place of its earlier ones, while it is connected. */
+    /**
+     * Registers the addresses of a client, replacing its earlier addresses. They stay registered
+     * while the client is connected.
+     */
     public CompletionStage<Void> register(
             Connection connection, ServiceName service, List<Instance> offered) {
         return instances.register(connection.caller(), service, connection.id(), offered);
     }
 
-    /** Ends the registration of a client; no effect if the address is not registered. */
+    /** Ends the registration of a client. Does nothing if the address is not registered. */
     public CompletionStage<Void> deregister(
             Connection connection, ServiceName service, Instance.Address address) {
         boolean isRegistered =
@@ -93,14 +103,15 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
                         .instances()
                         .findEphemeral(address.ip(), address.port())
                         .isPresent();
-        // Without this check, a client that has another address here would lose it.
+        // Without this check, a client that has registered a different address would lose that
+        // address.
         return isRegistered
                 ? instances.deregister(
                         connection.caller(), service, connection.id(), List.of(address))
                 : CompletableFuture.completedStage(null);
     }
 
-    /** Removes the service that was made for a version, unless other instances are there. */
+    /** Removes the endpoint service of a version, unless clients still have instances in it. */
     public CompletionStage<Void> remove(Caller caller, ServiceName service) {
         return deregister(caller, service, given(service))
                 .thenCompose(_ -> catalog.remove(caller, service))

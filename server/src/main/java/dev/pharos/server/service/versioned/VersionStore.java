@@ -24,25 +24,30 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Configurations of things that have versions, as Nacos 3 keeps them: an index that lists the
- * versions, and JSON documents for each of them.
+ * Stores MCP servers and agents as configurations, in the same layout as Nacos 3. An index lists
+ * the versions, and each version has its own JSON documents.
  *
- * <p>Edits are not always written together (see {@link ConfigEditor}). So a version is written
- * before its entry in the index, and removed after it.
+ * <p>Several edits are not always written atomically (see {@link ConfigEditor}). So a version is
+ * written before its index entry, and removed after its index entry.
  *
- * <p>Fails: as {@link ConfigService}, which also checks the rights. Thread: any; never blocks.
+ * <p>{@link ConfigService} checks the rights and reports the errors. The class is thread-safe and
+ * never blocks.
  */
 public record VersionStore(NodeRuntime runtime, ConfigService configs) {
-    /** Length of the column for an application. */
+    /** The length of the database column for application names. */
     private static final int COLUMN_MAX = 128;
 
-    /** Each failed attempt means that another write has succeeded. */
+    /**
+     * The maximum number of attempts for a change. An attempt is repeated only if a concurrent
+     * write has succeeded.
+     */
     private static final int ATTEMPTS_MAX = 100;
 
     /**
-     * A configuration as it was read. Its edits apply only while it stays so.
+     * A snapshot of a configuration. The edits that it creates succeed only if the configuration
+     * has not changed since it was read.
      *
-     * @param config absent if it does not exist
+     * @param config the configuration, or empty if it does not exist
      */
     public record Document(ConfigKey key, Optional<Configuration> config) {
         public Optional<String> text() {
@@ -53,7 +58,10 @@ public record VersionStore(NodeRuntime runtime, ConfigService configs) {
             return config.map(one -> one.content().md5()).orElse(ConfigContent.NO_MD5);
         }
 
-        /** {@code owner} becomes the application, unless the tables cannot hold that name. */
+        /**
+         * Returns the edit that replaces this document. {@code owner} is stored as the application
+         * name, unless it is too long for the database.
+         */
         public ConfigEdit.Replace put(String json, String owner, List<String> tags) {
             return new ConfigEdit.Replace(
                     key,
@@ -93,14 +101,14 @@ public record VersionStore(NodeRuntime runtime, ConfigService configs) {
                 .toList();
     }
 
-    /** Completes once reads show everything that was acknowledged before. */
+    /** Completes when this node has applied all writes that were acknowledged before the call. */
     public CompletionStage<Void> catchUp() {
         return configs.catchUp();
     }
 
     /**
-     * Writes edits one by one, with commands that every release can read. It makes one attempt, and
-     * a removal has no condition.
+     * Writes edits one by one, using commands that every release supports. It does not retry, and
+     * it drops the conditions of removals.
      */
     public CompletionStage<Void> writeSingly(Caller caller, List<ConfigEdit> edits) {
         CompletionStage<Void> done = CompletableFuture.completedStage(null);
@@ -118,7 +126,10 @@ public record VersionStore(NodeRuntime runtime, ConfigService configs) {
         return done;
     }
 
-    /** Writes the edits of a plan, which is made anew if another write comes between. */
+    /**
+     * Writes the edits that {@code plan} returns. After a conflict with a concurrent write, it
+     * calls {@code plan} again and retries.
+     */
     public CompletionStage<Void> change(Caller caller, Supplier<List<ConfigEdit>> plan) {
         return change(caller, plan, ATTEMPTS_MAX);
     }
@@ -136,7 +147,10 @@ public record VersionStore(NodeRuntime runtime, ConfigService configs) {
                                         : CompletableFuture.failedStage(failure));
     }
 
-    /** Returns the time for an entry of an index, as in {@code 2026-01-31T12:00:00Z}. */
+    /**
+     * Returns the current time in the format of index entries, such as {@code
+     * 2026-01-31T12:00:00Z}.
+     */
     public String now() {
         return Instant.ofEpochMilli(runtime.millis()).truncatedTo(ChronoUnit.SECONDS).toString();
     }

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Versions that an index lists.
+ * The versions that an index lists.
  *
- * @param latest number of the version for clients that name none
- * @param all oldest first
+ * @param latest the number of the version that clients get by default
+ * @param all all versions, oldest first
  */
 public record Versions<V extends Versions.Entry>(String latest, List<V> all) {
-    /** Version in an index. */
+    /** A version in an index. */
     public interface Entry {
         String number();
     }
@@ -20,7 +20,7 @@ public record Versions<V extends Versions.Entry>(String latest, List<V> all) {
         all = List.copyOf(all);
     }
 
-    /** Creates the list of a first version, which is the latest. */
+    /** Creates a list with one version, which is marked as the latest. */
     public static <V extends Entry> Versions<V> of(V first) {
         return new Versions<>(first.number(), List.of(first));
     }
@@ -33,7 +33,10 @@ public record Versions<V extends Versions.Entry>(String latest, List<V> all) {
         return all.stream().map(Entry::number).toList();
     }
 
-    /** Returns the list with a version added, or replaced if it has one with this number. */
+    /**
+     * Returns a copy of this list with a version added. An existing version with the same number is
+     * replaced.
+     */
     public Versions<V> with(V version, boolean isLatest) {
         List<V> now = new ArrayList<>(all);
         now.replaceAll(one -> one.number().equals(version.number()) ? version : one);
@@ -44,8 +47,8 @@ public record Versions<V extends Versions.Entry>(String latest, List<V> all) {
     }
 
     /**
-     * Returns the list without some versions; empty if none is left. The newest of the others
-     * becomes the latest if the latest is removed.
+     * Returns a copy of this list without these versions, or empty if no version is left. If the
+     * latest version is removed, the newest remaining version becomes the latest.
      */
     public Optional<Versions<V>> without(List<String> numbers) {
         List<V> others = all.stream().filter(one -> !numbers.contains(one.number())).toList();

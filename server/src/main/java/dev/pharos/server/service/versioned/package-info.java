@@ -1,4 +1,7 @@
-/** What MCP servers and agents share: versions as configurations, endpoints as instances. */
+/**
+ * Code that MCP servers and agents share. It stores their versions as configurations, and their
+ * endpoints as instances.
+ */
 @NullMarked
 package dev.pharos.server.service.versioned;
 

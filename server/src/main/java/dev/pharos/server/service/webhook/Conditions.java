@@ -17,15 +17,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The conditions of one observer in the log, so that each is announced once, whichever node leads.
+ * Records in the replicated log which conditions one observer currently sees, such as findings or
+ * gray releases. This ensures that each condition causes only one event, even if the leader
+ * changes.
  *
- * <p>Limit: {@value #HELD_MAX} at a time; further ones wait until others end.
+ * <p>At most {@value #HELD_MAX} conditions are recorded at a time. Further conditions wait until
+ * others end.
  */
 record Conditions(WebhookLog log, String observer) {
     private static final int HELD_MAX = 10_000;
     private static final int BATCH_MAX = 2_000;
 
-    /** Returns the topics that the log has for this observer. */
+    /** Returns the topics of the conditions that the log has recorded for this observer. */
     Set<String> held() {
         return log.view().conditions().values().stream()
                 .filter(one -> one.observers().contains(observer))
@@ -33,16 +36,18 @@ record Conditions(WebhookLog log, String observer) {
                 .collect(Collectors.toSet());
     }
 
-    /** As below, for conditions whose end is no event. */
+    /** Updates conditions that cause no event when they end. */
     boolean update(Map<String, Supplier<Optional<WebhookEvent>>> present) {
         return update(present, _ -> Optional.empty());
     }
 
     /**
-     * Writes the differences to the log, and returns whether it has them all now. Blocks.
+     * Writes the conditions that have begun or ended to the log. Returns whether the log is now up
+     * to date. Blocks the caller.
      *
-     * @param present the topics that hold now, each with the event of its beginning
-     * @param ending returns the event for the end of a topic
+     * @param present the topics of the current conditions, each with the event to send when it
+     *     begins
+     * @param ending returns the event to send when the condition with a topic ends
      */
     boolean update(
             Map<String, Supplier<Optional<WebhookEvent>>> present,
@@ -63,7 +68,7 @@ record Conditions(WebhookLog log, String observer) {
                         && batch.size() < BATCH_MAX);
     }
 
-    /** Returns an id of an event that depends on these values alone. */
+    /** Returns an event id that is derived only from these values. */
     static String id(Object... values) {
         return UUID.nameUUIDFromBytes(Arrays.toString(values).getBytes(StandardCharsets.UTF_8))
                 .toString();

@@ -20,8 +20,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Queues an event for each row of the history, and for changes of gray releases that leave none, as
- * in the tables of Nacos before 2.5. It reads only after a change. Thread: one at a time; blocks.
+ * Queues a webhook event for each new row in the configuration history. It also detects changes of
+ * gray releases that leave no history row, as with the tables of Nacos before 2.5.
+ *
+ * <p>The history is scanned only after a change. The class is not thread-safe, and its methods
+ * block.
  */
 public final class ConfigEvents {
     private static final String SEPARATOR = "\0";
@@ -32,7 +35,11 @@ public final class ConfigEvents {
     private final Conditions grays;
     private long readRevision = -1;
 
-    /** {@code barrier}: that of the log of configurations. */
+    /**
+     * Creates the event source.
+     *
+     * @param barrier waits until this node has caught up with the log of configurations
+     */
     public ConfigEvents(
             WebhookLog log, ConfigStateMachine configs, Supplier<CompletionStage<Void>> barrier) {
         this.log = log;
@@ -41,7 +48,10 @@ public final class ConfigEvents {
         this.grays = new Conditions(log, "grays");
     }
 
-    /** Queues what has happened since the last call on any node. For the leader. */
+    /**
+     * Queues the events for all changes since the last check by any node. Only the leader calls
+     * this.
+     */
     public void check() {
         long revision = configs.revision();
         if (!log.view().wants(WebhookEvent.Kind.CONFIG)) {
@@ -53,8 +63,8 @@ public final class ConfigEvents {
     }
 
     private boolean queueRows() {
-        // A batch becomes visible key by key. After the barrier, no row up to the last one is
-        // missing.
+        // The rows of a batch become visible one key at a time. The second barrier ensures that no
+        // row before the last row is missing.
         if (!WebhookLog.succeeds(barrier.get())) {
             return false;
         }
@@ -103,14 +113,14 @@ public final class ConfigEvents {
                 present.put(topic, () -> published(key, gray));
             }
         }
-        // A view is visible before its rows.
+        // Wait for the history, because a gray release becomes visible before its history rows do.
         return (present.isEmpty() || WebhookLog.succeeds(barrier.get()))
                 && grays.update(present, this::removed);
     }
 
     private Optional<WebhookEvent> published(ConfigKey key, GrayRelease gray) {
         long atMillis = gray.modified().atMillis();
-        // The tables keep whole seconds.
+        // Compare seconds, because the database stores only whole seconds.
         if (hasGrayRows(key) || atMillis / 1000 < log.view().cursor().startMillis() / 1000) {
             return Optional.empty();
         }
@@ -146,7 +156,10 @@ public final class ConfigEvents {
         return configs.history(key).stream().anyMatch(row -> row.gray().isPresent());
     }
 
-    /** Has no md5 either: that of a short content would give the content away. */
+    /**
+     * Creates an event. It includes neither the content nor its md5, because a short content could
+     * be guessed from its md5.
+     */
     private static WebhookEvent event(
             String id,
             WebhookEvent.Type type,

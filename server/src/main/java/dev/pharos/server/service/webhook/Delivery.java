@@ -17,13 +17,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Delivers one batch of events, usually as one message.
  *
- * <p>Chat services refuse a message if a name in it looks like a link or a forbidden word. Their
- * error codes for that are not all documented, so this class finds out whether the text caused a
- * refusal. The next message only counts the events. If the service accepts that, each kind of event
- * is sent once more in a message of its own, and is given up if it is refused again. So one bad
- * name blocks neither later events nor the news of an outage.
+ * <p>Chat services reject a message if a name in it looks like a link or a forbidden word. Not all
+ * their error codes for this are documented, so this class tests whether the text was the cause.
+ * After a rejection, it sends a message with only the numbers of events. If the service accepts
+ * that message, each kind of event is sent in a separate message, which is dropped if it is
+ * rejected again. So one bad name cannot block later events or an outage alert.
  *
- * <p>Thread: one at a time.
+ * <p>The class is not thread-safe.
  */
 final class Delivery {
     private static final Logger LOG = LoggerFactory.getLogger(Delivery.class);
@@ -32,7 +32,7 @@ final class Delivery {
         WHOLE,
         COUNTS,
         KINDS,
-        /** The events need not be sent again. */
+        /** The delivery is complete, and the events are not sent again. */
         DONE,
         /** The events must be sent again, in a new batch. */
         FAILED
@@ -56,7 +56,10 @@ final class Delivery {
         return step == Step.FAILED;
     }
 
-    /** Sends the next message; empty unless it has failed and must be repeated. Blocks. */
+    /**
+     * Sends the next message. Returns a failure if a retry is needed, and empty otherwise. Blocks
+     * the caller.
+     */
     Optional<Failure> sendNext(WebhookSender sender) {
         return switch (step) {
             case WHOLE -> sendWhole(sender);
@@ -91,8 +94,8 @@ final class Delivery {
         failure.ifPresent(
                 refusal ->
                         LOG.warn(
-                                "webhook={} refuses the text of events={}, so they were only"
-                                        + " counted: {}",
+                                "webhook={} rejected the text of events={}, so only their number"
+                                        + " was sent: {}",
                                 webhook.name(),
                                 sent.size(),
                                 refusal.reason()));

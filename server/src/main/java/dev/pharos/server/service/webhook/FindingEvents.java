@@ -20,19 +20,24 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Queues an event for each new finding of this node. While the log takes nothing, as without a
- * leader or with a full disk, the event goes around it. Thread: one at a time; blocks.
+ * Queues a webhook event for each new finding of this node. If the replicated log accepts no
+ * writes, for example without a leader or with a full disk, this node sends the event directly.
+ *
+ * <p>The class is not thread-safe, and its methods block.
  */
 public final class FindingEvents {
-    /** Longer than an election. */
+    /**
+     * How long an event waits for the log before it is sent directly. This is longer than an
+     * election.
+     */
     private static final Duration LOG_TIMEOUT = Duration.ofSeconds(3);
 
-    /** Time in which a node that starts has found again what it had found before. */
+    /** The time that a restarted node needs to detect its earlier findings again. */
     private static final Duration SETTLING = Duration.ofSeconds(30);
 
     /**
-     * Beginnings of the codes of findings that are another matter on each node, also at the same
-     * place.
+     * The code prefixes of findings that concern a single node. Such findings are separate events
+     * for each node, even if their place is the same.
      */
     private static final List<String> OF_ONE_NODE =
             List.of(
@@ -44,11 +49,14 @@ public final class FindingEvents {
                     "node-not-listed",
                     "store-not-used");
 
-    /** Placeholders for the words of a database or a library, which may quote a content. */
+    /**
+     * The placeholders that hold error texts from a database or a library. These texts are never
+     * sent, because they may quote a configuration's content.
+     */
     private static final List<String> QUOTING = List.of("reason", "trouble");
 
     private static final Phrase WITHHELD =
-            new Phrase("`pharos doctor` has the details", "详情见 `pharos doctor`");
+            new Phrase("run `pharos doctor` for details", "详情见 `pharos doctor`");
     private static final String NODE = "node ";
     private static final int TEXT_MAX = 1_000;
 
@@ -58,12 +66,16 @@ public final class FindingEvents {
     private final Consumer<WebhookEvent> direct;
     private final long startMillis;
 
-    /** When each present finding was first seen here, by topic. */
+    /** The time at which this node first saw each current finding, by topic. */
     private final Map<String, Long> seen = new HashMap<>();
 
     private final Set<String> sentDirectly = new HashSet<>();
 
-    /** {@code direct}: sends an event from this node, without the log. */
+    /**
+     * Creates the event source.
+     *
+     * @param direct sends an event from this node, bypassing the log
+     */
     public FindingEvents(
             WebhookLog log, Findings findings, ClusterView cluster, Consumer<WebhookEvent> direct) {
         this.log = log;
@@ -73,7 +85,7 @@ public final class FindingEvents {
         this.startMillis = log.runtime().steadyMillis();
     }
 
-    /** Queues the findings that are new. For every node. */
+    /** Queues the events for new findings. Every node calls this. */
     public void check() {
         ClusterView.Cluster nodes = cluster.now();
         String self = nodes.ownNode().address().toString();
@@ -119,7 +131,11 @@ public final class FindingEvents {
         }
     }
 
-    /** Nodes may see one finding in several of its forms. On one node, a new form is news. */
+    /**
+     * Returns the topic that identifies a finding. A cluster-wide finding has one topic, even if
+     * nodes see different variants of it. For a finding about a single node, each variant has its
+     * own topic.
+     */
     private static String topic(Finding finding, String node) {
         String shared = "finding " + finding.name() + " " + finding.place();
         return isOfOneNode(finding) ? shared + " " + finding.kind() + " " + node : shared;
@@ -135,7 +151,8 @@ public final class FindingEvents {
     }
 
     /**
-     * Of the nodes that reach one another and have no leader, the first one sends what all find.
+     * Returns whether this node may send cluster-wide findings directly. Without a leader, only the
+     * first of the reachable nodes does so, which avoids duplicates.
      */
     private static boolean speaksForAll(ClusterView.Cluster nodes) {
         return hasLeader(nodes)
@@ -149,7 +166,10 @@ public final class FindingEvents {
                                                         .isPresent());
     }
 
-    /** A node that is away cannot end its findings, which would hide their next beginning. */
+    /**
+     * Ends the recorded findings of unreachable nodes. Those nodes cannot do it themselves, and a
+     * stale record would suppress the next event for the same finding.
+     */
     private void releaseAbsentNodes(ClusterView.Cluster nodes) {
         Set<String> running =
                 nodes.nodes().stream()

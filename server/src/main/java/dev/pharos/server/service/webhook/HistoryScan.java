@@ -12,10 +12,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Rows of the history that lie behind a cursor, and the cursor after them.
+ * The history rows that follow a cursor, and the cursor for the next scan.
  *
- * @param rows oldest first
- * @param isComplete whether no further rows wait
+ * @param rows the rows, oldest first
+ * @param isComplete whether the scan has found all new rows
  */
 record HistoryScan(List<HistoryRow> rows, HistoryCursor next, boolean isComplete) {
     static final int ROWS_MAX = 2_000;
@@ -58,7 +58,10 @@ record HistoryScan(List<HistoryRow> rows, HistoryCursor next, boolean isComplete
         return new HistoryScan(rows, after(cursor, rows), rows.size() < ROWS_MAX);
     }
 
-    /** After a restore of the database, only their times tell which rows are new. */
+    /**
+     * Finds the new rows by their time. This is needed after a restore of the database, which
+     * renumbers the rows.
+     */
     private static HistoryScan byTime(HistoryCursor cursor, List<HistoryRow> all) {
         List<HistoryRow> rows =
                 all.stream()

@@ -17,9 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the events that wait for one webhook, in their order, and waits longer after each failure.
+ * Sends the queued events of one webhook in order, with exponential backoff after failures.
  *
- * <p>Thread: {@link #run} one at a time, and blocks; {@link #addDirect} any.
+ * <p>{@link #run} blocks, and must not be called concurrently. Any thread may call {@link
+ * #addDirect}.
  */
 final class Outbox {
     private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
@@ -33,26 +34,29 @@ final class Outbox {
     private final WebhookSender sender;
     private final ChatPace pace;
 
-    /** Events that the log could not take. */
+    /** The events that could not be written to the log, and that this node sends directly. */
     private final Queue<WebhookEvent> direct = new ArrayBlockingQueue<>(DIRECT_MAX);
 
-    /** Success that the log does not have yet. Its events are not sent again meanwhile. */
+    /**
+     * A successful delivery that is not recorded in the log yet. It prevents the same events from
+     * being sent again.
+     */
     private Optional<WebhookCommand.RecordAttempt> unrecorded = Optional.empty();
 
     private Optional<Webhook> tried = Optional.empty();
     private int failures;
     private long dueMillis;
 
-    /** Whether {@link #dueMillis} is a turn that was reserved for the next chat message. */
+    /** Whether {@link #dueMillis} is a time slot that was reserved for the next chat message. */
     private boolean hasTurn;
 
-    /** The batch that needs further messages. */
+    /** The batch whose delivery has started, but needs more messages. */
     private Optional<Batch> unfinished = Optional.empty();
 
     /**
      * Events that are delivered together.
      *
-     * @param upTo number of the last event from the log; 0 if there is none
+     * @param upTo the number of the last event from the log, or 0 if no event is from the log
      * @param directCount how many of the events are from {@link #direct}
      */
     private record Batch(Delivery delivery, long upTo, int directCount) {}
@@ -66,11 +70,15 @@ final class Outbox {
 
     void addDirect(WebhookEvent event) {
         if (!direct.offer(event)) {
-            LOG.warn("webhook={} dropped a finding: {} wait for it on this node", name, DIRECT_MAX);
+            LOG.warn(
+                    "webhook={} dropped a finding, because {} findings are already queued on this"
+                            + " node",
+                    name,
+                    DIRECT_MAX);
         }
     }
 
-    /** Sends what is due. Only the leader sends the events of the log. */
+    /** Sends all messages that are due. Only the leader sends the events that are in the log. */
     void run(BooleanSupplier leads) {
         boolean hasSent = true;
         while (hasSent) {
@@ -88,7 +96,10 @@ final class Outbox {
         }
     }
 
-    /** A webhook that was changed is tried at once. */
+    /**
+     * Returns whether it is time for the next attempt. If the webhook was edited, the backoff is
+     * reset.
+     */
     private boolean isDue(Webhook webhook) {
         if (!tried.equals(Optional.of(webhook))) {
             tried = Optional.of(webhook);
@@ -149,7 +160,10 @@ final class Outbox {
                 : Optional.of(new Batch(new Delivery(webhook, events), upTo, own.size()));
     }
 
-    /** Returns whether the robot may get a message now; otherwise a later turn is reserved. */
+    /**
+     * Returns whether a message may be sent to the chat robot now. If not, a later time slot is
+     * reserved.
+     */
     private boolean takeTurn(Webhook webhook) {
         long now = log.runtime().steadyMillis();
         if (!hasTurn) {
@@ -161,7 +175,10 @@ final class Outbox {
 
     private void backOff(Batch batch, Failure failure) {
         if (failures == 0) {
-            LOG.warn("webhook={} fails, and is tried again: {}", name, failure.reason());
+            LOG.warn(
+                    "delivery to webhook={} failed and will be retried: {}",
+                    name,
+                    failure.reason());
         }
         long backoff = Math.min(1_000L << Math.min(failures++, 10), BACKOFF_MAX.toMillis());
         dueMillis =

@@ -11,9 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Queues an event for each revision of a change request that waits for a decision. */
+/** Queues a webhook event for each revision of a change request that waits for review. */
 public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews) {
-    /** Queues what has happened since the last call on any node. For the leader; blocks. */
+    /**
+     * Queues the events for all revisions since the last check by any node. Only the leader calls
+     * this. Blocks the caller.
+     */
     public void check() {
         Conditions conditions = new Conditions(log, "requests");
         Map<String, Supplier<Optional<WebhookEvent>>> present = new LinkedHashMap<>();
@@ -21,7 +24,8 @@ public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews) {
             Set<String> announced = conditions.held();
             for (ChangeRequest request : reviews.get().requests().values()) {
                 String topic = "request " + request.id() + " " + request.revision();
-                // A publication that fails opens the same revision again.
+                // Keep the topic while the request is pending. A failed publication reopens the
+                // same revision, which must not cause a second event.
                 if (request.status() == ChangeRequest.Status.OPEN
                         || (request.status().isPending() && announced.contains(topic))) {
                     present.put(topic, () -> Optional.of(event(request)));
@@ -31,7 +35,10 @@ public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews) {
         conditions.update(present);
     }
 
-    /** Leaves out the note, in which people quote values. */
+    /**
+     * Creates the event for a request. The note is left out, because people may quote configuration
+     * values in it.
+     */
     private static WebhookEvent event(ChangeRequest request) {
         long atMillis =
                 request.events().reversed().stream()

@@ -18,12 +18,14 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Queues an event for a service that had instances, and has had no healthy and enabled one for a
- * while. Every node watches, so that a new leader knows which services have lost their last
- * instance. Thread: one at a time; blocks.
+ * Queues a webhook event when a service that used to have instances has had no usable instance for
+ * a while. An instance is usable if it is healthy and enabled.
+ *
+ * <p>Every node tracks this, so that a new leader knows which services have lost their last
+ * instance. The class is not thread-safe, and its methods block.
  */
 public final class ServiceEvents {
-    /** Time for which a service without any instance is remembered after its event was due. */
+    /** How long a service without instances is still tracked after its event was due. */
     private static final Duration REMEMBERED = Duration.ofMinutes(10);
 
     private static final long USABLE = Long.MAX_VALUE;
@@ -35,19 +37,26 @@ public final class ServiceEvents {
     private final Delays delays;
     private final long startMillis;
 
-    /** Services that were seen with instances, and since when none was usable. */
+    /**
+     * For each service that has had instances, the time since which it has no usable instance, or
+     * {@link #USABLE}.
+     */
     private final Map<ServiceName, Long> downSince = new HashMap<>();
 
     /**
-     * Times for which no event is due.
+     * The grace periods during which no event is sent.
      *
-     * @param outage after a service has lost its last usable instance
-     * @param restart after this node has started
-     * @param failover after another node has failed
+     * @param outage the period after a service has lost its last usable instance
+     * @param restart the period after this node has started
+     * @param failover the period after another node has failed
      */
     public record Delays(Duration outage, Duration restart, Duration failover) {}
 
-    /** {@code startMillis}: steady time at which this node has started. */
+    /**
+     * Creates the event source.
+     *
+     * @param startMillis the time at which this node started, on the monotonic clock
+     */
     public ServiceEvents(
             WebhookLog log,
             NamingStateMachine naming,
@@ -61,7 +70,7 @@ public final class ServiceEvents {
         this.startMillis = startMillis;
     }
 
-    /** Looks at all services; the leader also queues the events that are due. */
+    /** Updates the state of all services. On the leader, it also queues the events that are due. */
     public void check() {
         Conditions conditions = new Conditions(log, "services");
         ClusterView.Cluster nodes = cluster.now();

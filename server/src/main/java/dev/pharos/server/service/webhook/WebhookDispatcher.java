@@ -17,8 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the sources of events and the outboxes, each as a task of its own, so that none waits for
- * another; and reports webhooks that fail as findings. Thread: any; never blocks.
+ * Runs the event sources and the outboxes, and reports failing webhooks as findings. Each source
+ * and each outbox runs as a separate task, so that they cannot delay each other.
+ *
+ * <p>The class is thread-safe and never blocks.
  */
 public final class WebhookDispatcher {
     private static final Logger LOG = LoggerFactory.getLogger(WebhookDispatcher.class);
@@ -41,7 +43,7 @@ public final class WebhookDispatcher {
         this.findings = findings;
     }
 
-    /** Starts each source and each delivery, unless it still runs. */
+    /** Starts a task for each source and each outbox, unless its previous task is still running. */
     public void tick(List<Runnable> sources) {
         WebhookView view = log.view();
         for (String name : List.copyOf(outboxes.keySet())) {
@@ -59,7 +61,10 @@ public final class WebhookDispatcher {
         }
     }
 
-    /** Sends an event from this node, without the log. It is lost if the node ends before. */
+    /**
+     * Sends an event from this node, bypassing the log. The event is lost if the node stops before
+     * it is delivered.
+     */
     public void sendDirectly(WebhookEvent event) {
         log.view().entries().values().stream()
                 .map(WebhookView.Entry::webhook)
@@ -81,10 +86,10 @@ public final class WebhookDispatcher {
     private void run(Object owner, Runnable work) {
         try {
             work.run();
-        } catch (FaultException e) { // the log tells its trouble itself
-            LOG.debug("work for webhooks is put off: {}", e.getMessage());
-        } catch (RuntimeException e) { // no webhook may end the node
-            LOG.error("work for webhooks has failed", e);
+        } catch (FaultException e) { // problems of the replicated log are reported elsewhere
+            LOG.debug("a webhook task failed and will be retried: {}", e.getMessage());
+        } catch (RuntimeException e) { // a failing webhook must not stop the node
+            LOG.error("a webhook task failed unexpectedly and will be retried", e);
         } finally {
             running.remove(owner);
         }

@@ -9,7 +9,10 @@ import dev.pharos.server.state.SubjectMachine;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/** The state of webhooks, and the log in which a node changes it unasked. Thread: any. */
+/**
+ * Lets background tasks read the state of webhooks and append commands to the replicated log. The
+ * class is thread-safe.
+ */
 public record WebhookLog(
         NodeRuntime runtime, SubjectMachine<?, WebhookView> machine, CommandLog log) {
     private static final int PATIENCE_SECONDS = 5;
@@ -18,13 +21,14 @@ public record WebhookLog(
         return machine.view();
     }
 
-    /** Appends a command, and returns whether it is known to be applied. Blocks. */
+    /** Appends a command, and returns whether it has certainly been applied. Blocks the caller. */
     boolean append(WebhookCommand command) {
         return succeeds(OutcomeStages.of(log.append(command)));
     }
 
     /**
-     * Waits for a stage of a log. Whoever gets false tries again later; the log tells its trouble.
+     * Waits a few seconds for a log operation, and returns whether it succeeded. The cause of a
+     * failure is dropped, because callers retry later and the log reports its own problems.
      */
     static boolean succeeds(CompletionStage<?> stage) {
         return stage.handle((_, failure) -> failure == null)

@@ -6,23 +6,29 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Sends messages to the receivers of webhooks. Thread: any. */
+/** Sends messages to the receivers of webhooks. Implementations are thread-safe. */
 public interface WebhookSender {
     /**
-     * Why a receiver has not accepted a message.
+     * Describes why a receiver did not accept a message.
      *
-     * @param reason without any secret
-     * @param mayBeContent whether a chat service has read the message and refused it
-     * @param retryAfter how long the receiver wants the sender to wait; zero if it does not say
+     * @param reason the error message, which contains no secrets
+     * @param mayBeContent whether a chat service may have rejected the message because of its text
+     * @param retryAfter how long the receiver asked the sender to wait, or zero if it did not say
      */
     record Failure(String reason, boolean mayBeContent, Duration retryAfter) {}
 
-    /** Sends events as one message; empty if it was accepted. Blocks for some seconds at most. */
+    /**
+     * Sends events as one message. Returns the failure, or empty if the message was accepted.
+     * Blocks for at most a few seconds.
+     */
     Optional<Failure> send(Webhook webhook, List<WebhookEvent> events);
 
-    /** Like {@link #send}, but tells a chat only how many events its service has refused. */
+    /**
+     * Sends only the number of events to a chat, after the chat service has rejected their text.
+     * Otherwise it works like {@link #send}.
+     */
     Optional<Failure> sendCounts(Webhook webhook, List<WebhookEvent> events);
 
-    /** Returns why nothing can be sent to a URL, as far as that shows without a connection. */
+    /** Checks a URL without connecting to it. Returns the reason why it cannot be used, if any. */
     Optional<String> refusal(WebhookUrl url);
 }

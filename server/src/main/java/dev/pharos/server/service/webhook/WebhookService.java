@@ -20,12 +20,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Administration of webhooks.
+ * Lets administrators list, add, change, remove and test webhooks.
  *
- * <p>Fails: {@code FaultException}, thrown or in the stage; {@code Denied} for all but
- * administrators. Thread: any; blocks.
+ * <p>Errors are thrown as a {@code FaultException}, with {@code Denied} if the caller is not an
+ * administrator. The class is thread-safe, and its methods block.
  *
- * @param requireKnown refuses a namespace that may be mistyped
+ * @param requireKnown throws if a namespace is unknown, because its id is probably mistyped
  */
 public record WebhookService(
         WebhookLog log,
@@ -40,7 +40,10 @@ public record WebhookService(
     private static final int NAMESPACE_LENGTH_MAX = 128;
     private static final String WEBHOOKS = "webhooks";
 
-    /** Values of a webhook; an absent one stays as it is, or has its default in a new webhook. */
+    /**
+     * The settings to apply to a webhook. An absent setting keeps its current value, or gets its
+     * default in a new webhook.
+     */
     public record Values(
             Optional<String> url,
             Optional<Format> format,
@@ -59,7 +62,7 @@ public record WebhookService(
                     language.orElse(old.language()));
         }
 
-        /** Leaves out the secrets. */
+        /** Returns a fixed text, so that the URL and the secret never appear in logs. */
         @Override
         public String toString() {
             return "values of a webhook";
@@ -67,7 +70,8 @@ public record WebhookService(
     }
 
     /**
-     * Returns all webhooks with their queue; without a leader, as this node has last known them.
+     * Returns all webhooks with their queues. Without a leader, it returns the last state that this
+     * node knows.
      */
     public WebhookView list(Caller caller) {
         writer.access().requireAdmin(caller, WEBHOOKS);
@@ -94,7 +98,7 @@ public record WebhookService(
         save(caller, standard, values, true);
     }
 
-    /** Changes a webhook, and sets its counts of failures and dropped events to zero. */
+    /** Changes a webhook, and resets its counts of failures and dropped events. */
     public void change(Caller caller, String name, Values values) {
         save(caller, find(caller, name), values, false);
     }
@@ -103,7 +107,10 @@ public record WebhookService(
         await(writer.append(caller, new WebhookCommand.Remove(name)));
     }
 
-    /** Sends a message from this node now. Returns why it was not accepted; empty if it was. */
+    /**
+     * Sends a test message from this node immediately. Returns the reason for a failure, or empty
+     * if the message was accepted.
+     */
     public Optional<String> test(Caller caller, String name) {
         Webhook webhook = find(caller, name);
         long now = log.runtime().millis();
@@ -131,7 +138,7 @@ public record WebhookService(
         checkUrl(webhook);
         checkSecret(webhook);
         if (webhook.kinds().isEmpty()) {
-            throw invalid("events", "", "some of config, request, service, finding");
+            throw invalid("events", "", "one or more of config, request, service, finding");
         }
         if (webhook.namespaces().size() > NAMESPACES_MAX) {
             throw FaultException.tooLarge(
@@ -151,7 +158,9 @@ public record WebhookService(
         await(writer.append(caller, new WebhookCommand.Save(webhook, isNew, start)));
     }
 
-    /** No refusal quotes the URL, which has a token. */
+    /**
+     * Validates the URL. The error messages never quote the URL, because it may contain a token.
+     */
     private void checkUrl(Webhook webhook) {
         if (webhook.url().length() > URL_MAX) {
             throw FaultException.tooLarge("url", webhook.url().length(), URL_MAX);
@@ -162,9 +171,9 @@ public record WebhookService(
                                 () ->
                                         invalid(
                                                 "url",
-                                                webhook.url().isEmpty() ? "" : "not usable",
-                                                "http:// or https:// and a host, without"
-                                                        + " blanks, user@ or #"));
+                                                webhook.url().isEmpty() ? "" : "not a valid URL",
+                                                "http:// or https:// and a host, without spaces,"
+                                                        + " user@ or #"));
         Optional<String> refusal = sender.refusal(url);
         if (refusal.isPresent()) {
             throw invalid("url", refusal.get(), "an address in the allowed networks");
@@ -177,7 +186,8 @@ public record WebhookService(
         }
         if (!webhook.secret().isEmpty()
                 && (webhook.format() == Format.WECOM || webhook.format() == Format.SLACK)) {
-            throw invalid("secret", "set", "none, because WeCom and Slack check no signature");
+            throw invalid(
+                    "secret", "set", "no secret, because WeCom and Slack do not check signatures");
         }
     }
 

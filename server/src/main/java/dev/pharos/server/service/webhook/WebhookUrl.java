@@ -5,13 +5,16 @@ import java.net.URISyntaxException;
 import java.util.Optional;
 
 /**
- * URL of a receiver. {@link URI} finds no host in a name with an underscore, which services of
- * Docker Compose may have, so host and port are kept here.
+ * The URL of a webhook's receiver. The host and the port are stored separately, because {@link URI}
+ * cannot parse host names with an underscore, which Docker Compose allows.
  */
 public record WebhookUrl(URI uri, String host, int port) {
     private static final int PORT_MAX = 65_535;
 
-    /** Returns the URL; empty unless it is HTTP or HTTPS with a host, and without user@ and #. */
+    /**
+     * Parses a URL. Returns empty unless it is an HTTP or HTTPS URL with a host, and without user
+     * information or a fragment.
+     */
     public static Optional<WebhookUrl> parse(String text) {
         try {
             URI uri = new URI(new URI(text).toASCIIString());
@@ -38,7 +41,7 @@ public record WebhookUrl(URI uri, String host, int port) {
         return "https".equalsIgnoreCase(uri.getScheme());
     }
 
-    /** Leaves out the path, which may have a token. */
+    /** Returns only the host and the port, because the path may contain a token. */
     @Override
     public String toString() {
         return host + ":" + port;

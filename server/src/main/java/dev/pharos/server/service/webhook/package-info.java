@@ -1,4 +1,4 @@
-/** Webhooks: their administration, the sources of their events, and delivery with retries. */
+/** Manages webhooks, produces their events, and delivers the events with retries. */
 @NullMarked
 package dev.pharos.server.service.webhook;
 
