@@ -17,9 +17,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Signs and verifies access tokens. Like in Nacos, they are JSON Web Tokens (RFC 7519) with a
- * shared key. The algorithm is chosen by the length of the key, and the algorithm named in a token
- * is ignored.
+ * Signs and verifies access tokens. As in Nacos, they are JSON Web Tokens (RFC 7519) with a shared
+ * key. The algorithm is chosen by the length of the key, and the algorithm named in a token is
+ * ignored.
  *
  * <p>The class is thread-safe and never blocks.
  */
@@ -73,8 +73,8 @@ public final class TokenSigner {
             boolean isValid =
                     MessageDigest.isEqual(signature, signature(parts[0] + '.' + parts[1]));
             return isValid ? claims(Base64.getUrlDecoder().decode(parts[1])) : Optional.empty();
-            // the token is not valid Base64 or JSON
         } catch (IllegalArgumentException | IOException _) {
+            // the token is not valid Base64 or JSON
             return Optional.empty();
         }
     }

@@ -168,33 +168,27 @@ public final class HealthCheckScheduler implements LastChecks {
         long sinceNanos = runtime.nanos();
         runningChecks++;
         progress.running = true;
-        prober.probe(cluster.checker(), checked.address().ip(), port, DEADLINE)
-                .whenCompleteAsync(
-                        (result, failure) -> {
-                            runningChecks--;
-                            progress.running = false;
-                            if (failure != null) {
-                                LOG.warn(
-                                        "a health check could not be run checked={}",
-                                        checked,
-                                        failure);
-                            }
-                            Prober.Outcome outcome =
-                                    failure == null
-                                            ? result
-                                            : new Prober.Outcome(Result.NO_RESPONSE);
-                            if (outcome.result() != Result.NOT_ALLOWED) {
-                                progress.last =
-                                        Optional.of(new Check(runtime.steadyMillis(), outcome));
-                            }
-                            handle(
-                                    checked,
-                                    progress,
-                                    outcome.result(),
-                                    runtime.nanos() - sinceNanos,
-                                    cluster);
-                        },
-                        loop);
+        var probe = prober.probe(cluster.checker(), checked.address().ip(), port, DEADLINE);
+        probe.whenCompleteAsync(
+                (result, failure) -> {
+                    runningChecks--;
+                    progress.running = false;
+                    if (failure != null) {
+                        LOG.warn("a health check could not be run checked={}", checked, failure);
+                    }
+                    Prober.Outcome outcome =
+                            failure == null ? result : new Prober.Outcome(Result.NO_RESPONSE);
+                    if (outcome.result() != Result.NOT_ALLOWED) {
+                        progress.last = Optional.of(new Check(runtime.steadyMillis(), outcome));
+                    }
+                    handle(
+                            checked,
+                            progress,
+                            outcome.result(),
+                            runtime.nanos() - sinceNanos,
+                            cluster);
+                },
+                loop);
     }
 
     private void handle(

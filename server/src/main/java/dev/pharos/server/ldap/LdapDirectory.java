@@ -1,5 +1,7 @@
 package dev.pharos.server.ldap;
 
+import static com.unboundid.ldap.sdk.SearchRequest.NO_ATTRIBUTES;
+
 import com.unboundid.ldap.sdk.BindResult;
 import com.unboundid.ldap.sdk.DN;
 import com.unboundid.ldap.sdk.DefaultNameResolver;
@@ -145,16 +147,9 @@ public final class LdapDirectory implements Directory {
 
     private Optional<Entry> find(LDAPConnection connection, String name) throws LDAPException {
         String attribute = settings.nameAttribute();
-        SearchRequest search =
-                new SearchRequest(
-                        settings.base(),
-                        SearchScope.SUB,
-                        Filter.createEqualityFilter(attribute, name),
-                        attribute,
-                        UID,
-                        MEMBER_OF,
-                        SID,
-                        PRIMARY_GROUP);
+        Filter filter = Filter.createEqualityFilter(attribute, name);
+        String[] returned = {attribute, UID, MEMBER_OF, SID, PRIMARY_GROUP};
+        var search = new SearchRequest(settings.base(), SearchScope.SUB, filter, returned);
         search.setSizeLimit(1);
         try {
             List<SearchResultEntry> entries =
@@ -180,12 +175,8 @@ public final class LdapDirectory implements Directory {
      */
     private void requireNameAttribute(LDAPConnection connection) throws LDAPException {
         String attribute = settings.nameAttribute();
-        SearchRequest search =
-                new SearchRequest(
-                        settings.base(),
-                        SearchScope.SUB,
-                        Filter.createPresenceFilter(attribute),
-                        SearchRequest.NO_ATTRIBUTES);
+        Filter filter = Filter.createPresenceFilter(attribute);
+        var search = new SearchRequest(settings.base(), SearchScope.SUB, filter, NO_ATTRIBUTES);
         search.setSizeLimit(1);
         try {
             if (connection.search(search).getEntryCount() > 0) {
@@ -269,12 +260,8 @@ public final class LdapDirectory implements Directory {
         ways.add(Filter.createEqualityFilter("uniqueMember", user.getDN()));
         values(user, UID).forEach(uid -> ways.add(Filter.createEqualityFilter("memberUid", uid)));
         primaryGroupSid(user).ifPresent(sid -> ways.add(Filter.createEqualityFilter(SID, sid)));
-        SearchRequest search =
-                new SearchRequest(
-                        group.dn(),
-                        SearchScope.BASE,
-                        Filter.createORFilter(ways),
-                        SearchRequest.NO_ATTRIBUTES);
+        Filter filter = Filter.createORFilter(ways);
+        var search = new SearchRequest(group.dn(), SearchScope.BASE, filter, NO_ATTRIBUTES);
         try {
             boolean isMember = connection.search(search).getEntryCount() > 0;
             findings.withdraw(FindingKind.LDAP_GROUP_MISSING, group.dn());

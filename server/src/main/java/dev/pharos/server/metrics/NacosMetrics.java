@@ -14,6 +14,7 @@ import io.prometheus.metrics.model.snapshots.SummarySnapshot;
 import io.prometheus.metrics.model.snapshots.SummarySnapshot.SummaryDataPointSnapshot;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -55,8 +56,10 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         all.metricSnapshot(exceptions());
         all.metricSnapshot(dnsQueries());
         timers(all, TIMER, "Duration of operations", nacosTimers());
-        timers(all, "http_server_requests_seconds", "HTTP requests", http());
-        timers(all, "grpc_server_requests_seconds", "gRPC requests", rpc());
+        var http = snapshots(meters.requests().http().members(), this::httpLabels);
+        timers(all, "http_server_requests_seconds", "HTTP requests", http);
+        var rpc = snapshots(meters.requests().rpc().members(), NacosMetrics::rpcLabels);
+        timers(all, "grpc_server_requests_seconds", "gRPC requests", rpc);
         pharosMetrics(all, now);
         return all.build();
     }
@@ -142,20 +145,17 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         meters.dns()
                 .counts()
                 .forEach(
-                        (result, count) ->
-                                counter.dataPoint(
-                                        CounterDataPointSnapshot.builder()
-                                                .labels(Labels.of("result", result))
-                                                .value(count.doubleValue())
-                                                .build()));
+                        (result, n) ->
+                                counter.dataPoint(count(Labels.of("result", result), n.sum())));
         return counter.build();
     }
 
     private static CounterDataPointSnapshot exception(String module, String name, long count) {
-        return CounterDataPointSnapshot.builder()
-                .labels(Labels.of("module", module, "name", name))
-                .value((double) count)
-                .build();
+        return count(Labels.of("module", module, "name", name), count);
+    }
+
+    private static CounterDataPointSnapshot count(Labels labels, long count) {
+        return CounterDataPointSnapshot.builder().labels(labels).value((double) count).build();
     }
 
     private Map<Labels, HistogramValues> nacosTimers() {
@@ -170,23 +170,19 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         return Labels.of("module", "config", "name", name);
     }
 
-    /** Returns the HTTP timers, with the same labels as Spring Boot 2, which Nacos 2.x uses. */
-    private Map<Labels, HistogramValues> http() {
-        RequestMeter requests = meters.requests();
-        Map<Labels, HistogramValues> timers = new LinkedHashMap<>();
-        requests.http()
-                .members()
-                .forEach(
-                        (call, timer) ->
-                                timers.put(
-                                        Labels.of(
-                                                "exception", "None",
-                                                "method", call.method(),
-                                                "outcome", outcome(call.status()),
-                                                "status", Integer.toString(call.status()),
-                                                "uri", requests.uri(call)),
-                                        timer.snapshot()));
-        return timers;
+    /** Returns the same labels as Spring Boot 2, which Nacos 2.x uses. */
+    private Labels httpLabels(RequestMeter.Http call) {
+        return Labels.of(
+                "exception",
+                "None",
+                "method",
+                call.method(),
+                "outcome",
+                outcome(call.status()),
+                "status",
+                Integer.toString(call.status()),
+                "uri",
+                meters.requests().uri(call));
     }
 
     private static String outcome(int status) {
@@ -198,27 +194,25 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         };
     }
 
-    private Map<Labels, HistogramValues> rpc() {
-        Map<Labels, HistogramValues> timers = new LinkedHashMap<>();
-        meters.requests()
-                .rpc()
-                .members()
-                .forEach(
-                        (request, timer) ->
-                                timers.put(
-                                        Labels.of(
-                                                "errorCode",
-                                                Integer.toString(request.errorCode()),
-                                                "module",
-                                                RequestMeter.module(request),
-                                                "requestClass",
-                                                request.type(),
-                                                "success",
-                                                Boolean.toString(request.errorCode() == 0),
-                                                "throwableClass",
-                                                "None"),
-                                        timer.snapshot()));
-        return timers;
+    private static Labels rpcLabels(RequestMeter.Rpc request) {
+        return Labels.of(
+                "errorCode",
+                Integer.toString(request.errorCode()),
+                "module",
+                RequestMeter.module(request),
+                "requestClass",
+                request.type(),
+                "success",
+                Boolean.toString(request.errorCode() == 0),
+                "throwableClass",
+                "None");
+    }
+
+    private static <K> Map<Labels, HistogramValues> snapshots(
+            Map<K, Histogram> histograms, Function<K, Labels> labels) {
+        Map<Labels, HistogramValues> snapshots = new LinkedHashMap<>();
+        histograms.forEach((key, one) -> snapshots.put(labels.apply(key), one.snapshot()));
+        return snapshots;
     }
 
     private void pharosMetrics(MetricSnapshots.Builder all, NodeGauges now) {
@@ -240,12 +234,8 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
                 "pharos_push_seconds",
                 "Time from a change to the acknowledgement of its push",
                 pushes);
-        all.metricSnapshot(
-                GaugeSnapshot.builder()
-                        .name("pharos_revision")
-                        .help("Revision of the latest configuration change")
-                        .dataPoint(point(Labels.EMPTY, (double) now.config().revision()))
-                        .build());
+        double revision = (double) now.config().revision();
+        gauge(all, "pharos_revision", "Revision of the latest configuration change", revision);
         memory(
                 all,
                 "pharos_memory_taken_bytes",
@@ -258,10 +248,7 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
                 "Memory limit of each kind of state",
                 now,
                 NodeGauges.Memory::limit);
-        Map<Labels, HistogramValues> trips = new LinkedHashMap<>();
-        meters.peers()
-                .roundTrips()
-                .forEach((node, trip) -> trips.put(Labels.of("node", node), trip.snapshot()));
+        var trips = snapshots(meters.peers().roundTrips(), node -> Labels.of("node", node));
         histogram(
                 all,
                 "pharos_peer_round_trip_seconds",
@@ -271,23 +258,23 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         health(all, now.health());
     }
 
+    private static void gauge(MetricSnapshots.Builder all, String name, String help, double value) {
+        GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
+        all.metricSnapshot(gauge.dataPoint(point(Labels.EMPTY, value)).build());
+    }
+
     private static void health(MetricSnapshots.Builder all, NodeGauges.Health now) {
-        all.metricSnapshot(
-                GaugeSnapshot.builder()
-                        .name("pharos_writable")
-                        .help("1 if this node accepts all durable writes")
-                        .dataPoint(point(Labels.EMPTY, now.isWritable() ? 1 : 0))
-                        .build());
+        int writable = now.isWritable() ? 1 : 0;
+        gauge(all, "pharos_writable", "1 if this node accepts all durable writes", writable);
         GaugeSnapshot.Builder findings =
                 GaugeSnapshot.builder()
                         .name("pharos_findings")
                         .help("Number of current findings with this code");
         now.findings().stream()
-                .collect(Collectors.groupingBy(code -> code, Collectors.counting()))
-                .forEach(
-                        (code, count) ->
-                                findings.dataPoint(
-                                        point(Labels.of("code", code), count.doubleValue())));
+                .collect(
+                        Collectors.groupingBy(
+                                code -> Labels.of("code", code), Collectors.counting()))
+                .forEach((labels, count) -> findings.dataPoint(point(labels, count.doubleValue())));
         all.metricSnapshot(findings.build());
     }
 
@@ -298,13 +285,10 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
             NodeGauges now,
             ToLongFunction<NodeGauges.Memory> value) {
         GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
-        now.memory()
-                .forEach(
-                        usage ->
-                                gauge.dataPoint(
-                                        point(
-                                                Labels.of("state", usage.state()),
-                                                (double) value.applyAsLong(usage))));
+        for (NodeGauges.Memory usage : now.memory()) {
+            Labels labels = Labels.of("state", usage.state());
+            gauge.dataPoint(point(labels, (double) value.applyAsLong(usage)));
+        }
         all.metricSnapshot(gauge.build());
     }
 
@@ -322,12 +306,8 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         GaugeSnapshot.Builder largest = GaugeSnapshot.builder().name(name + "_max").help(help);
         timers.forEach(
                 (labels, snapshot) -> {
-                    sums.dataPoint(
-                            SummaryDataPointSnapshot.builder()
-                                    .labels(labels)
-                                    .count(snapshot.count())
-                                    .sum(snapshot.sum())
-                                    .build());
+                    var summary = SummaryDataPointSnapshot.builder().labels(labels);
+                    sums.dataPoint(summary.count(snapshot.count()).sum(snapshot.sum()).build());
                     largest.dataPoint(point(labels, snapshot.largest()));
                 });
         all.metricSnapshot(sums.build());
@@ -341,15 +321,12 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
             Map<Labels, HistogramValues> members) {
         HistogramSnapshot.Builder histogram = HistogramSnapshot.builder().name(name).help(help);
         members.forEach(
-                (labels, snapshot) ->
-                        histogram.dataPoint(
-                                HistogramDataPointSnapshot.builder()
-                                        .labels(labels)
-                                        .classicHistogramBuckets(
-                                                ClassicHistogramBuckets.of(
-                                                        snapshot.upper(), snapshot.counts()))
-                                        .sum(snapshot.sum())
-                                        .build()));
+                (labels, values) -> {
+                    var buckets = ClassicHistogramBuckets.of(values.upper(), values.counts());
+                    var point =
+                            HistogramDataPointSnapshot.builder().labels(labels).sum(values.sum());
+                    histogram.dataPoint(point.classicHistogramBuckets(buckets).build());
+                });
         all.metricSnapshot(histogram.build());
     }
 }

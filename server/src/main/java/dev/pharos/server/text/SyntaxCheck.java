@@ -66,16 +66,13 @@ public final class SyntaxCheck {
                     .parse(new ByteArrayInputStream(text.getBytes(UTF_8)), new DefaultHandler());
             return Optional.empty();
         } catch (SAXParseException broken) {
+            int line = Math.max(1, broken.getLineNumber());
+            int column = Math.max(1, broken.getColumnNumber());
             return Optional.of(
-                    new SyntaxProblem(
-                            "XML",
-                            Math.max(1, broken.getLineNumber()),
-                            Math.max(1, broken.getColumnNumber()),
-                            String.valueOf(broken.getMessage())));
+                    new SyntaxProblem("XML", line, column, String.valueOf(broken.getMessage())));
         } catch (UnsupportedEncodingException unknown) {
-            return Optional.of(
-                    new SyntaxProblem(
-                            "XML", 1, 1, "the encoding " + unknown.getMessage() + " is unknown"));
+            String reason = "the encoding " + unknown.getMessage() + " is unknown";
+            return Optional.of(new SyntaxProblem("XML", 1, 1, reason));
         } catch (SAXException | IOException broken) {
             return Optional.of(new SyntaxProblem("XML", 1, 1, String.valueOf(broken.getMessage())));
         } catch (ParserConfigurationException impossible) {
@@ -107,13 +104,10 @@ public final class SyntaxCheck {
                                 .matcher(line)
                                 .region(at + 1, line.length())
                                 .lookingAt()) {
-                    return Optional.of(
-                            new SyntaxProblem(
-                                    "properties",
-                                    number,
-                                    at + 1,
-                                    "\\u needs four hexadecimal digits; for a literal backslash,"
-                                            + " write \\\\"));
+                    String reason =
+                            "\\u needs four hexadecimal digits; for a literal backslash, write"
+                                    + " \\\\";
+                    return Optional.of(new SyntaxProblem("properties", number, at + 1, reason));
                 }
             }
         }

@@ -40,7 +40,7 @@ final class CertificateWatcher implements AutoCloseable {
 
     private int seen;
 
-    private CertificateWatcher(
+    CertificateWatcher(
             NodeRuntime runtime, TlsSettings settings, String protocol, Findings findings)
             throws IOException {
         this.runtime = runtime;
@@ -54,12 +54,6 @@ final class CertificateWatcher implements AutoCloseable {
         LOG.info("TLS protocol={} plain={} {}", protocol, settings.isPlainAllowed(), describe());
         checkExpiry();
         timer.start(runtime, INTERVAL, runtime.tasks(), this::look);
-    }
-
-    static CertificateWatcher open(
-            NodeRuntime runtime, TlsSettings settings, String protocol, Findings findings)
-            throws IOException {
-        return new CertificateWatcher(runtime, settings, protocol, findings);
     }
 
     TlsContext context() {

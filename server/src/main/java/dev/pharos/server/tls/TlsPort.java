@@ -70,10 +70,8 @@ public final class TlsPort implements AutoCloseable {
     public static TlsPort open(
             NodeRuntime runtime, TlsSettings settings, Protocol protocol, Findings findings)
             throws IOException {
-        return new TlsPort(
-                CertificateWatcher.open(runtime, settings, protocol.name, findings),
-                settings,
-                runtime.tasks());
+        var certificates = new CertificateWatcher(runtime, settings, protocol.name, findings);
+        return new TlsPort(certificates, settings, runtime.tasks());
     }
 
     /**

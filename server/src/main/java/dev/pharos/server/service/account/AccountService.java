@@ -105,11 +105,10 @@ public final class AccountService {
      */
     public CompletionStage<String> createFirstAdmin(Caller caller, String password) {
         if (isClaimed()) {
-            return OutcomeStages.refused(
-                    new Fault.FailedPrecondition(
-                            "administrator",
-                            User.FIRST_ADMIN,
-                            "the first administrator has already been created"));
+            return refused(
+                    "administrator",
+                    User.FIRST_ADMIN,
+                    "the first administrator has already been created");
         }
         if (isAwaitingNacosAccounts) {
             return OutcomeStages.refused(
@@ -118,12 +117,11 @@ public final class AccountService {
                             "try again when the database is reachable"));
         }
         if (!awaitsFirstAdmin()) {
-            return OutcomeStages.refused(
-                    new Fault.FailedPrecondition(
-                            "administrator",
-                            User.FIRST_ADMIN,
-                            "a user with this name already exists; to create an administrator, run"
-                                    + " `pharos user add NAME --admin` on the machine of a node"));
+            return refused(
+                    "administrator",
+                    User.FIRST_ADMIN,
+                    "a user with this name already exists; to create an administrator, run"
+                            + " `pharos user add NAME --admin` on the machine of a node");
         }
         Optional<Fault> refusal = writer.refusal();
         if (refusal.isPresent()) {
@@ -176,16 +174,14 @@ public final class AccountService {
         access.requireAdmin(caller, "users");
         checkName("username", name);
         if (DirectoryAccounts.isReserved(name)) {
-            return OutcomeStages.refused(
-                    new Fault.FailedPrecondition(
-                            "user",
-                            name,
-                            "names with LDAP_ are for users of the directory; their accounts are"
-                                    + " created at their first login"));
+            return refused(
+                    "user",
+                    name,
+                    "names with LDAP_ are for users of the directory; their accounts are"
+                            + " created at their first login");
         }
         if (accounts.view().users().get(name).isPresent()) {
-            return OutcomeStages.refused(
-                    new Fault.FailedPrecondition("user", name, "it exists already"));
+            return refused("user", name, "it exists already");
         }
         return appendWithHash(caller, name, password, CreateUser::new);
     }
@@ -199,11 +195,10 @@ public final class AccountService {
             access.requireAdmin(caller, "users");
         }
         if (DirectoryAccounts.owns(name)) {
-            return OutcomeStages.refused(
-                    new Fault.FailedPrecondition(
-                            "user",
-                            name,
-                            "its password is kept in the directory; change it on the LDAP server"));
+            return refused(
+                    "user",
+                    name,
+                    "its password is kept in the directory; change it on the LDAP server");
         }
         Optional<User> user = accounts.view().users().get(name);
         if (user.isEmpty()) {
@@ -251,17 +246,14 @@ public final class AccountService {
         access.requireAdmin(caller, "roles");
         checkName("role", role);
         if (role.equals(User.ADMIN_ROLE) && !caller.user().equals(Caller.OPERATOR)) {
-            return OutcomeStages.refused(
-                    new Fault.FailedPrecondition(
-                            "role",
-                            role,
-                            "it cannot be granted through this API; run `pharos user add --admin`"
-                                    + " on the machine of a node"));
+            return refused(
+                    "role",
+                    role,
+                    "it cannot be granted through this API; run `pharos user add --admin`"
+                            + " on the machine of a node");
         }
         if (logins.isAssignedByGroups(role, user)) {
-            return OutcomeStages.refused(
-                    new Fault.FailedPrecondition(
-                            "role", role, "users of the directory get it through their groups"));
+            return refused("role", role, "users of the directory get it through their groups");
         }
         return append(caller, (by, at) -> new GrantRole(role, user, by, at));
     }
@@ -275,12 +267,11 @@ public final class AccountService {
     public CompletionStage<Void> revokeRole(Caller caller, String role, String user) {
         if (role.equals(User.ADMIN_ROLE) && leavesOnlyDirectoryAdmins(user)) {
             access.requireAdmin(caller, "roles");
-            return OutcomeStages.refused(
-                    new Fault.FailedPrecondition(
-                            "user",
-                            user,
-                            "it is the last administrator with a local account; create another"
-                                    + " local administrator first"));
+            return refused(
+                    "user",
+                    user,
+                    "it is the last administrator with a local account; create another"
+                            + " local administrator first");
         }
         return revokeRole(caller, role, Optional.of(user));
     }
@@ -309,12 +300,11 @@ public final class AccountService {
             Caller caller, String role, boolean isAdminRoleAllowed) {
         if (role.equals(User.ADMIN_ROLE) && !isAdminRoleAllowed) {
             access.requireAdmin(caller, "roles");
-            return OutcomeStages.refused(
-                    new Fault.FailedPrecondition(
-                            "role",
-                            role,
-                            "it cannot be removed from all users at once; revoke it from each user"
-                                    + " separately"));
+            return refused(
+                    "role",
+                    role,
+                    "it cannot be removed from all users at once; revoke it from each user"
+                            + " separately");
         }
         return revokeRole(caller, role, Optional.empty());
     }
@@ -434,11 +424,11 @@ public final class AccountService {
         if (value.isBlank()) {
             throw FaultException.invalid(field, "", "a value");
         }
-        AllowedCharacters.PRINTED
-                .expected(value, max)
-                .ifPresent(
-                        expected -> {
-                            throw FaultException.invalid(field, value, expected);
-                        });
+        Optional<String> expected = AllowedCharacters.PRINTED.expected(value, max);
+        FaultException.throwIfPresent(expected.map(one -> new Fault.Invalid(field, value, one)));
+    }
+
+    private static <T> CompletionStage<T> refused(String kind, String name, String reason) {
+        return OutcomeStages.refused(new Fault.FailedPrecondition(kind, name, reason));
     }
 }

@@ -121,8 +121,8 @@ public final class AccountSync {
                 }
             }
             isWaiting = false;
-            // invalid rows in the database must not stop the node
         } catch (IOException | RuntimeException e) {
+            // invalid rows in the database must not stop the node
             missing = Set.of();
             if (!isWaiting) {
                 isWaiting = true;
@@ -157,12 +157,7 @@ public final class AccountSync {
      * is doing so right now.
      */
     private boolean compare() throws IOException {
-        cluster.writer()
-                .refusal()
-                .ifPresent(
-                        fault -> {
-                            throw new FaultException(fault);
-                        });
+        FaultException.throwIfPresent(cluster.writer().refusal());
         // Wait for the cluster before locking the tables. Otherwise the lock could block a restore.
         if (isFirst) {
             cluster.barrier().get().toCompletableFuture().join();
@@ -339,14 +334,8 @@ public final class AccountSync {
         if (change.value().isEmpty() && change.item() instanceof Right(var permission)) {
             return permission.spellings().stream()
                     .filter(one -> view().permissions().get(one).isPresent())
-                    .allMatch(
-                            one ->
-                                    append(
-                                            command(
-                                                    new Change(
-                                                            new Right(one),
-                                                            Optional.empty(),
-                                                            true))));
+                    .map(one -> new Change(new Right(one), Optional.empty(), true))
+                    .allMatch(removal -> append(command(removal)));
         }
         return append(command(change));
     }

@@ -233,8 +233,8 @@ public final class LoginService {
                         () -> {
                             try {
                                 result.complete(work.get());
-                                // an uncaught exception in a task would stop the node
                             } catch (RuntimeException e) {
+                                // an uncaught exception in a task would stop the node
                                 result.completeExceptionally(e);
                             }
                         });

@@ -64,7 +64,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
                     edit instanceof ConfigEdit.Patch patch
                             ? rules.check(patch, edits.acceptsBlank())
                             : rules.validator().key(key);
-            refuse(invalid.map(fault -> naming(key, fault)));
+            FaultException.throwIfPresent(invalid.map(fault -> naming(key, fault)));
             if (!seen.add(key)) {
                 throw FaultException.invalid(
                         "changes", key + " is listed twice", "each configuration only once");
@@ -158,7 +158,8 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
         ConfigEdit replacement =
                 new ConfigEdit.Replace(
                         key, version.content(), version.metadata(), Optional.empty());
-        refuse(rules.check(replacement, true).map(fault -> naming(key, fault)));
+        FaultException.throwIfPresent(
+                rules.check(replacement, true).map(fault -> naming(key, fault)));
         return version;
     }
 
@@ -176,26 +177,14 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
     }
 
     private static void check(ConfigChange change, boolean isForced) {
-        change.before()
-                .ifPresent(
-                        before ->
-                                change.after()
-                                        .ifPresent(
-                                                after ->
-                                                        requireSameDataKey(
-                                                                change.key(),
-                                                                before.content(),
-                                                                after.content())));
-
-        if (!isForced) {
-            refuse(
-                    change.problem()
-                            .map(
-                                    problem ->
-                                            new Fault.Invalid(
-                                                    change.key() + " " + problem.place(),
-                                                    problem.reason(),
-                                                    PARSES_OR_FORCE)));
+        if (change.before().isPresent() && change.after().isPresent()) {
+            requireSameDataKey(
+                    change.key(), change.before().get().content(), change.after().get().content());
+        }
+        if (!isForced && change.problem().isPresent()) {
+            SyntaxProblem problem = change.problem().get();
+            throw FaultException.invalid(
+                    change.key() + " " + problem.place(), problem.reason(), PARSES_OR_FORCE);
         }
     }
 
@@ -217,14 +206,8 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
     private static void requireMd5(
             ConfigKey key, Optional<Version> found, Optional<String> expected) {
         String md5 = found.map(version -> version.content().md5()).orElse(ConfigContent.NO_MD5);
-        refuse(
-                expected.filter(wanted -> !wanted.equals(md5))
-                        .map(wanted -> new Fault.Conflict(key, wanted, md5)));
-    }
-
-    private static void refuse(Optional<Fault> fault) {
-        if (fault.isPresent()) {
-            throw new FaultException(fault.get());
+        if (expected.isPresent() && !expected.get().equals(md5)) {
+            throw new FaultException(new Fault.Conflict(key, expected.get(), md5));
         }
     }
 }

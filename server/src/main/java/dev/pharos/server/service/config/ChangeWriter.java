@@ -43,13 +43,10 @@ public record ChangeWriter(ConfigEditor editor) {
         List<ConfigEdit> edits = new ArrayList<>();
         for (ConfigChange change : changes) {
             edits.add(
-                    change.after()
-                            .<ConfigEdit>map(after -> replacement(change, after))
-                            .orElseGet(
-                                    () ->
-                                            new ConfigEdit.Remove(
-                                                    change.key(),
-                                                    Optional.of(sameContent(change)))));
+                    change.after().isPresent()
+                            ? replacement(change, change.after().get())
+                            : new ConfigEdit.Remove(
+                                    change.key(), Optional.of(sameContent(change))));
             if (gray(change).isPresent()) {
                 edits.add(new ConfigEdit.StopGray(change.key(), AddressRule.NAME));
             }
@@ -72,12 +69,10 @@ public record ChangeWriter(ConfigEditor editor) {
                         wanted.use(),
                         wanted.effect(),
                         wanted.schema());
+        Expected same = sameContent(change);
         Expected unchanged =
                 change.before()
-                        .map(
-                                old ->
-                                        sameContent(change)
-                                                .andMetadata(old.content().type(), old.metadata()))
+                        .map(old -> same.andMetadata(old.content().type(), before))
                         .orElse(Expected.NOTHING);
         return new ConfigEdit.Replace(
                 change.key(), after.content(), metadata, Optional.of(unchanged));

@@ -66,15 +66,13 @@ public final class ConfigCompareService {
                 .sorted()
                 .distinct()
                 .filter(key -> isReadable(caller, key) && isReadable(caller, in(target, key)))
-                .map(
-                        key ->
-                                new ConfigPair(
-                                        key.group(),
-                                        key.dataId(),
-                                        formal(key),
-                                        formal(in(target, key))))
+                .map(key -> pair(key, in(target, key)))
                 .filter(pair -> pair.source().isPresent() || pair.target().isPresent())
                 .toList();
+    }
+
+    private ConfigPair pair(ConfigKey source, ConfigKey target) {
+        return new ConfigPair(source.group(), source.dataId(), formal(source), formal(target));
     }
 
     private static ConfigKey in(Namespace namespace, ConfigKey key) {

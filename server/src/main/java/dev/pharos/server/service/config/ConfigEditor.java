@@ -133,27 +133,29 @@ public record ConfigEditor(
         if (edits.stream().noneMatch(Patch.class::isInstance)) {
             return checkAndAppend(caller, edits, options);
         }
-        return writer.barrier()
-                .thenCompose(_ -> checkAndAppend(caller, edits, options))
-                .exceptionallyCompose(
-                        failure -> {
-                            if (!(StageFailures.fault(failure).orElse(null)
-                                            instanceof Fault.Conflict conflict)
-                                    || violatesCondition(edits, conflict)) {
-                                return CompletableFuture.failedStage(failure);
-                            }
-                            return attemptsLeft > 1
-                                    ? attempt(caller, edits, options, attemptsLeft - 1)
-                                    : OutcomeStages.refused(
-                                            new Fault.Unavailable(
-                                                    "configuration "
-                                                            + conflict.key()
-                                                            + " was not changed, because other"
-                                                            + " writers keep changing it or this"
-                                                            + " node has not yet seen a change made"
-                                                            + " by SQL",
-                                                    "try again in 30 seconds"));
-                        });
+        var appended = writer.barrier().thenCompose(_ -> checkAndAppend(caller, edits, options));
+        return appended.exceptionallyCompose(
+                failure -> {
+                    Fault fault = StageFailures.fault(failure).orElse(null);
+                    if (!(fault instanceof Fault.Conflict conflict)
+                            || violatesCondition(edits, conflict)) {
+                        return CompletableFuture.failedStage(failure);
+                    }
+                    return attemptsLeft > 1
+                            ? attempt(caller, edits, options, attemptsLeft - 1)
+                            : OutcomeStages.refused(contended(conflict));
+                });
+    }
+
+    private static Fault contended(Fault.Conflict conflict) {
+        return new Fault.Unavailable(
+                "configuration "
+                        + conflict.key()
+                        + " was not changed, because other"
+                        + " writers keep changing it or this"
+                        + " node has not yet seen a change made"
+                        + " by SQL",
+                "try again in 30 seconds");
     }
 
     /**
@@ -204,15 +206,13 @@ public record ConfigEditor(
         }
     }
 
+    private static boolean needsMetadata(ConfigEdit edit) {
+        return edit instanceof Patch
+                || edit.expected().flatMap(Expected::metadataDigest).isPresent();
+    }
+
     private List<Resolved> resolve(List<ConfigEdit> edits) {
-        boolean needsMetadata =
-                edits.stream()
-                        .anyMatch(
-                                edit ->
-                                        edit instanceof Patch
-                                                || edit.expected()
-                                                        .flatMap(Expected::metadataDigest)
-                                                        .isPresent());
+        boolean needsMetadata = edits.stream().anyMatch(ConfigEditor::needsMetadata);
         boolean checksMetadata =
                 needsMetadata && gate.refusal(FeatureLevel.METADATA_CONDITIONS).isEmpty();
         return edits.stream().flatMap(edit -> rules.resolve(edit, checksMetadata)).toList();
@@ -263,21 +263,22 @@ public record ConfigEditor(
     }
 
     private Optional<Step> step(Resolved edit, Optional<Expected> expected, Author author) {
+        ConfigKey key = edit.key();
         long now = runtime.millis();
         return switch (edit) {
             case Replace one ->
                     Optional.of(
                             new ConfigCommand.Publish(
-                                    one.key(),
+                                    key,
                                     one.content(),
                                     one.metadata(),
                                     one.gray(),
                                     expected,
                                     author,
                                     now));
-            case Remove one -> Optional.of(new ConfigCommand.Remove(one.key(), author, now));
+            case Remove _ -> Optional.of(new ConfigCommand.Remove(key, author, now));
             case StopGray one ->
-                    Optional.of(new ConfigCommand.RemoveGray(one.key(), one.name(), author, now));
+                    Optional.of(new ConfigCommand.RemoveGray(key, one.name(), author, now));
             case Keep _ -> Optional.empty();
         };
     }

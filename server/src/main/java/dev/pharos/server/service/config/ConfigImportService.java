@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 
 /** Stores several configurations at once, from an archive or from another namespace. */
 public final class ConfigImportService {
@@ -155,14 +156,9 @@ public final class ConfigImportService {
      */
     public List<ImportStep> preview(Caller caller, Target target, List<Entry> entries) {
         awaitCaughtUp();
+        Function<Entry, ImportStep> preview = entry -> previewPublish(caller, target, entry);
         return choose(caller, target, entries).stream()
-                .map(
-                        choice ->
-                                choice.leftOut()
-                                        .orElseGet(
-                                                () ->
-                                                        previewPublish(
-                                                                caller, target, choice.entry())))
+                .map(choice -> choice.leftOut().orElseGet(() -> preview.apply(choice.entry())))
                 .toList();
     }
 
@@ -310,11 +306,9 @@ public final class ConfigImportService {
 
         private CompletableFuture<Void> publish(Entry entry) {
             try {
+                var options = new ConfigEditor.Options(target.user(), true);
                 return configs.editor()
-                        .write(
-                                caller,
-                                edit(target, entry),
-                                new ConfigEditor.Options(target.user(), true))
+                        .write(caller, edit(target, entry), options)
                         .toCompletableFuture();
             } catch (FaultException e) {
                 return CompletableFuture.failedFuture(e);

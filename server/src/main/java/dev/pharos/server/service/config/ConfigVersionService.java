@@ -44,18 +44,17 @@ public record ConfigVersionService(ConfigService configs) {
      */
     public CompletionStage<Void> edit(
             Caller caller, ConfigEdit.Patch patch, Optional<HistoryRow.Body> former) {
-        return configs.catchUp()
-                .thenCompose(
-                        _ -> {
-                            boolean exists =
-                                    configs.find(caller, patch.key())
-                                            .flatMap(view -> view.value().formal())
-                                            .isPresent();
-                            return configs.write(
-                                    caller,
-                                    former.map(body -> rolledBack(patch, body, exists))
-                                            .orElse(patch));
-                        });
+        return configs.catchUp().thenCompose(_ -> write(caller, patch, former));
+    }
+
+    private CompletionStage<Void> write(
+            Caller caller, ConfigEdit.Patch patch, Optional<HistoryRow.Body> former) {
+        boolean exists =
+                configs.find(caller, patch.key())
+                        .flatMap(view -> view.value().formal())
+                        .isPresent();
+        return configs.write(
+                caller, former.map(body -> rolledBack(patch, body, exists)).orElse(patch));
     }
 
     private static ConfigEdit.Patch rolledBack(

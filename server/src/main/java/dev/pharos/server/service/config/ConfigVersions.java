@@ -70,24 +70,16 @@ public final class ConfigVersions {
 
     private void read(ConfigView view) {
         for (GrayRelease gray : view.grays()) {
-            unexplained.put(
-                    gray.rule().name(),
-                    new Content(
-                            gray.content().md5(),
-                            gray.modified(),
-                            OptionalLong.empty(),
-                            Optional.of(gray.rule())));
+            addCurrent(gray.content().md5(), gray.modified(), Optional.of(gray.rule()));
         }
         view.formal()
                 .ifPresent(
-                        formal ->
-                                unexplained.put(
-                                        FORMAL,
-                                        new Content(
-                                                formal.content().md5(),
-                                                formal.modified(),
-                                                OptionalLong.empty(),
-                                                Optional.empty())));
+                        one -> addCurrent(one.content().md5(), one.modified(), Optional.empty()));
+    }
+
+    private void addCurrent(String md5, AuditStamp published, Optional<GrayRelease.Rule> gray) {
+        String release = gray.map(GrayRelease.Rule::name).orElse(FORMAL);
+        unexplained.put(release, new Content(md5, published, OptionalLong.empty(), gray));
     }
 
     private void read(HistoryRow row) {

@@ -162,20 +162,22 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
 
     private Replace resolve(Replace edit, boolean checksMetadata) {
         String type =
-                // as in Nacos (golden 41-config-v2/get-tag)
+                // An untyped gray release gets the formal type (golden 41-config-v2/get-tag).
                 edit.gray().isPresent() && edit.type().isEmpty()
                         ? formal(edit.key()).map(one -> one.content().type()).orElse("")
                         : edit.type();
+        String text = inClear(edit.key(), edit.text());
+        Optional<Expected> expected =
+                edit.expected()
+                        .flatMap(one -> checksMetadata ? Optional.of(one) : withoutMetadata(one));
         return new Replace(
                 edit.key(),
-                inClear(edit.key(), edit.text()),
+                text,
                 type,
                 edit.encryptedKey(),
                 edit.metadata(),
                 edit.gray(),
-                checksMetadata
-                        ? edit.expected()
-                        : edit.expected().flatMap(EditRules::withoutMetadata));
+                expected);
     }
 
     private static Optional<Expected> withoutMetadata(Expected expected) {
@@ -191,22 +193,13 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
     private Replace applyToStored(Patch patch) {
         Optional<Version> base = stateMachine.findConclusively(() -> formal(patch.key()));
         Replace applied = apply(patch, base);
-        Expected expected =
-                base.map(
-                                stored ->
-                                        patch.expected()
-                                                .orElseGet(
-                                                        () ->
-                                                                new Expected(
-                                                                        patch.text().isPresent()
-                                                                                ? Expected
-                                                                                        .ANY_CONTENT
-                                                                                : stored.content()
-                                                                                        .md5(),
-                                                                        true))
-                                                .andMetadata(
-                                                        stored.content().type(), stored.metadata()))
-                        .orElseGet(() -> patch.expected().orElse(Expected.NOTHING));
+        Expected expected = patch.expected().orElse(Expected.NOTHING);
+        if (base.isPresent()) {
+            ConfigContent stored = base.get().content();
+            String md5 = patch.text().isPresent() ? Expected.ANY_CONTENT : stored.md5();
+            Expected ofContent = patch.expected().orElse(new Expected(md5, true));
+            expected = ofContent.andMetadata(stored.type(), base.get().metadata());
+        }
         return new Replace(
                 patch.key(), applied.content(), applied.metadata(), Optional.of(expected));
     }

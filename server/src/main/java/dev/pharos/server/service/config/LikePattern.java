@@ -2,7 +2,7 @@ package dev.pharos.server.service.config;
 
 import java.util.List;
 
-/** A pattern like in SQL's LIKE, in which {@code *} means the same as {@code %}. */
+/** A pattern for SQL's LIKE operator, in which {@code *} means the same as {@code %}. */
 final class LikePattern {
     /**
      * The parts of the pattern between the {@code *} and {@code %} wildcards. In a part, {@code _}

@@ -1,6 +1,7 @@
 package dev.pharos.server.service.config;
 
 import dev.pharos.core.config.ConfigMetadata;
+import java.util.function.UnaryOperator;
 
 /**
  * The tag that holds the name of an MCP server. It is set on the configuration that lists the
@@ -19,14 +20,10 @@ public final class McpNameTag {
      * than the limit for ordinary tags.
      */
     static ConfigMetadata withoutServerName(ConfigMetadata metadata) {
+        UnaryOperator<String> withoutName = tag -> matches(tag) ? PREFIX : tag;
         return new ConfigMetadata(
                 metadata.app(),
-                metadata.tags()
-                        .map(
-                                tags ->
-                                        tags.stream()
-                                                .map(tag -> matches(tag) ? PREFIX : tag)
-                                                .toList()),
+                metadata.tags().map(tags -> tags.stream().map(withoutName).toList()),
                 metadata.desc(),
                 metadata.use(),
                 metadata.effect(),

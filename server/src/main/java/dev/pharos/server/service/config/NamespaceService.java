@@ -134,14 +134,11 @@ public record NamespaceService(
 
     /** Removes the namespaces that have become empty since their removal was requested. */
     public void removeEmptied() {
-        stateMachine.namespaces().stream()
-                .filter(NamespaceDefinition::removed)
-                .map(NamespaceDefinition::namespace)
-                .filter(this::isEmpty)
-                .forEach(
-                        namespace -> {
-                            var _ = writer.append(new RemoveNamespace(namespace, runtime.millis()));
-                        });
+        for (NamespaceDefinition one : stateMachine.namespaces()) {
+            if (one.removed() && isEmpty(one.namespace())) {
+                var _ = writer.append(new RemoveNamespace(one.namespace(), runtime.millis()));
+            }
+        }
     }
 
     /** Returns the created namespaces, except for empty namespaces whose removal was requested. */

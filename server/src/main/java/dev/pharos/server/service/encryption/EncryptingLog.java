@@ -85,16 +85,7 @@ public record EncryptingLog(
             case Publish publish ->
                     publish.with(
                             encrypted(publish.key(), publish.content()),
-                            publish.expected()
-                                    .map(
-                                            one ->
-                                                    new Expected(
-                                                            storedMd5(
-                                                                    publish.key(),
-                                                                    publish.gray(),
-                                                                    one.md5()),
-                                                            one.always(),
-                                                            one.metadataDigest())));
+                            publish.expected().map(one -> storedCondition(publish, one)));
             case ChangeSet set -> {
                 SortedMap<ConfigKey, String> expected = new TreeMap<>(set.expected());
                 expected.replaceAll((key, md5) -> storedMd5(key, Optional.empty(), md5));
@@ -104,6 +95,11 @@ public record EncryptingLog(
             }
             default -> command;
         };
+    }
+
+    private Expected storedCondition(Publish publish, Expected clear) {
+        String md5 = storedMd5(publish.key(), publish.gray(), clear.md5());
+        return new Expected(md5, clear.always(), clear.metadataDigest());
     }
 
     private ReviewCommand encrypted(ReviewCommand command) {

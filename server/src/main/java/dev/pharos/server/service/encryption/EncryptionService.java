@@ -79,15 +79,14 @@ public record EncryptionService(
      */
     public List<ConfigKey> unconverted(EncryptionView view) {
         return configs.storedCiphers().values().stream()
-                .filter(
-                        config ->
-                                config.contents().stream()
-                                        .anyMatch(
-                                                stored ->
-                                                        !hasForm(config.key(), stored, view.key())))
+                .filter(config -> !hasForm(config, view.key()))
                 .map(ConfigView::key)
                 .sorted()
                 .toList();
+    }
+
+    private static boolean hasForm(ConfigView config, String key) {
+        return config.contents().stream().allMatch(stored -> hasForm(config.key(), stored, key));
     }
 
     private static boolean hasForm(ConfigKey name, ConfigContent stored, String key) {

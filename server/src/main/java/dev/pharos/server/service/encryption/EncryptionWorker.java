@@ -58,15 +58,13 @@ public final class EncryptionWorker implements AutoCloseable {
     }
 
     private void schedule(Duration pause) {
-        service.runtime()
-                .after(
-                        pause,
-                        service.runtime().tasks(),
-                        () -> {
-                            if (!closed) {
-                                schedule(attemptStep() ? INTERVAL : AFTER_FAILURE);
-                            }
-                        });
+        service.runtime().after(pause, service.runtime().tasks(), this::run);
+    }
+
+    private void run() {
+        if (!closed) {
+            schedule(attemptStep() ? INTERVAL : AFTER_FAILURE);
+        }
     }
 
     private boolean attemptStep() {

@@ -2,6 +2,7 @@ package dev.pharos.server.service.lock;
 
 import dev.pharos.core.lock.Lock;
 import dev.pharos.core.lock.LockCommand;
+import dev.pharos.core.lock.LockOutcome;
 import dev.pharos.core.lock.LockView;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CommandLog;
@@ -133,25 +134,19 @@ final class LeaseTimer {
         while (!byTime.isEmpty() && byTime.first().atMillis() < nowMillis) {
             Lock lock = byTime.removeFirst().lock();
             schedule(new Deadline(nowMillis + REPEAT_MILLIS, lock));
-            var _ =
-                    log.append(new LockCommand.Expire(lock.name(), lock.number()))
-                            .thenAccept(
-                                    outcome -> {
-                                        if (outcome.denial().isEmpty()) {
-                                            logExpiry(lock);
-                                        }
-                                    });
+            var expiry = new LockCommand.Expire(lock.name(), lock.number());
+            var _ = log.append(expiry).thenAccept(outcome -> logExpiry(lock, outcome));
         }
     }
 
-    private static void logExpiry(Lock lock) {
-        lock.lease()
-                .ifPresent(
-                        lease ->
-                                LOG.info(
-                                        "lease expired lock={} owner={} millis={}",
-                                        lock.name(),
-                                        lease.holder().owner(),
-                                        lease.millis()));
+    private static void logExpiry(Lock lock, LockOutcome outcome) {
+        if (outcome.denial().isEmpty() && lock.lease().isPresent()) {
+            var lease = lock.lease().get();
+            LOG.info(
+                    "lease expired lock={} owner={} millis={}",
+                    lock.name(),
+                    lease.holder().owner(),
+                    lease.millis());
+        }
     }
 }

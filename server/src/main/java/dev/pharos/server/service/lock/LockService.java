@@ -1,5 +1,6 @@
 package dev.pharos.server.service.lock;
 
+import dev.pharos.core.lock.Claimant;
 import dev.pharos.core.lock.LockCommand;
 import dev.pharos.core.lock.LockName;
 import dev.pharos.core.lock.LockOutcome;
@@ -17,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -138,16 +140,10 @@ public final class LockService implements AutoCloseable {
         if (waits) {
             notifier.add(claim.client());
         }
-        return claim.client()
-                .counted(
-                        claim.name(),
-                        claim.owner(),
-                        claimant ->
-                                append(
-                                        claim,
-                                        new LockCommand.Acquire(
-                                                claim.name(), claimant, leaseMillis, waits)))
-                .thenCompose(LockService::unlessRefused);
+        return OutcomeStages.applied(
+                counted(
+                        claim,
+                        by -> new LockCommand.Acquire(claim.name(), by, leaseMillis, waits)));
     }
 
     public CompletionStage<LockOutcome> renew(Claim claim, long millis) {
@@ -163,11 +159,7 @@ public final class LockService implements AutoCloseable {
     }
 
     public CompletionStage<LockOutcome> release(Claim claim) {
-        return claim.client()
-                .counted(
-                        claim.name(),
-                        claim.owner(),
-                        claimant -> append(claim, new LockCommand.Release(claim.name(), claimant)));
+        return counted(claim, by -> new LockCommand.Release(claim.name(), by));
     }
 
     public CompletionStage<LockOutcome> cancelWait(Claim claim) {
@@ -181,8 +173,10 @@ public final class LockService implements AutoCloseable {
         timer.close();
     }
 
-    private static CompletionStage<LockOutcome> unlessRefused(LockOutcome outcome) {
-        return OutcomeStages.applied(CompletableFuture.completedStage(outcome));
+    private CompletionStage<LockOutcome> counted(
+            Claim claim, Function<Claimant, LockCommand> command) {
+        LockClient client = claim.client();
+        return client.counted(claim.name(), claim.owner(), by -> append(claim, command.apply(by)));
     }
 
     /**

@@ -192,22 +192,20 @@ public final class McpService {
      */
     public CompletionStage<Void> remove(
             Caller caller, Reference reference, Optional<String> version) {
-        return versions.catchUp()
-                .thenCompose(
-                        _ -> {
-                            McpServer server = require(caller, reference);
-                            List<VersionKey> removed =
-                                    keys(reference, server).stream()
-                                            .filter(
-                                                    key ->
-                                                            version.map(key.number()::equals)
-                                                                    .orElse(true))
-                                            .toList();
-                            if (removed.isEmpty()) {
-                                throw missing(server, version.orElse(""));
-                            }
-                            return writer.remove(caller, removed);
-                        });
+        return versions.catchUp().thenCompose(_ -> removeNow(caller, reference, version));
+    }
+
+    private CompletionStage<Void> removeNow(
+            Caller caller, Reference reference, Optional<String> version) {
+        McpServer server = require(caller, reference);
+        List<VersionKey> removed =
+                keys(reference, server).stream()
+                        .filter(key -> version.map(key.number()::equals).orElse(true))
+                        .toList();
+        if (removed.isEmpty()) {
+            throw missing(server, version.orElse(""));
+        }
+        return writer.remove(caller, removed);
     }
 
     /**
@@ -260,12 +258,8 @@ public final class McpService {
     }
 
     private McpServer require(Caller caller, Reference reference) {
-        return find(caller, reference)
-                .orElseThrow(
-                        () ->
-                                new FaultException(
-                                        new Fault.NotFound(
-                                                Topic.MCP_SERVER, reference.toString())));
+        Fault missing = new Fault.NotFound(Topic.MCP_SERVER, reference.toString());
+        return find(caller, reference).orElseThrow(() -> new FaultException(missing));
     }
 
     private Optional<McpServer> find(Caller caller, Reference reference) {

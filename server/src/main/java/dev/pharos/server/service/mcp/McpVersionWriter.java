@@ -105,20 +105,17 @@ record McpVersionWriter(
     private McpSpecification complete(Change change, Optional<McpSpecification> before) {
         McpSpecification sent = change.sent();
         Endpoints own = Endpoints.own(change.key().namespace(), sent.name(), sent.number(), "");
+        Endpoints former = before.flatMap(McpSpecification::endpoints).orElse(own);
+        Optional<String> toolsId = change.tools().map(_ -> change.key().tools().dataId());
+        Optional<String> resourcesId =
+                change.resources().map(_ -> change.key().resources().dataId());
         return new McpSpecification(
                 sent.name(),
                 new McpServer.Version(sent.number(), versions.now()),
                 sent.isRemote(),
-                sent.endpoints()
-                        .or(() -> before.flatMap(McpSpecification::endpoints))
-                        .or(() -> Optional.of(own))
-                        .filter(_ -> sent.isRemote()),
-                change.tools()
-                        .map(_ -> change.key().tools().dataId())
-                        .or(() -> before.flatMap(McpSpecification::toolsId)),
-                change.resources()
-                        .map(_ -> change.key().resources().dataId())
-                        .or(() -> before.flatMap(McpSpecification::resourcesId)),
+                sent.isRemote() ? Optional.of(sent.endpoints().orElse(former)) : Optional.empty(),
+                toolsId.or(() -> before.flatMap(McpSpecification::toolsId)),
+                resourcesId.or(() -> before.flatMap(McpSpecification::resourcesId)),
                 sent.description());
     }
 

@@ -216,12 +216,12 @@ public final class InstanceService {
     }
 
     /** Changes the given fields of an instance's override, and keeps its other fields. */
-    public CompletionStage<Void> adjust(Caller caller, AdjustOverride adjustOverride) {
-        writer.requireWrite(caller, adjustOverride.service());
-        Instance.Address target = adjustOverride.target();
+    public CompletionStage<Void> adjust(Caller caller, AdjustOverride command) {
+        writer.requireWrite(caller, command.service());
+        Instance.Address target = command.target();
         Optional<Instance> known =
                 stateMachine
-                        .findConclusively(adjustOverride.service())
+                        .findConclusively(command.service())
                         .flatMap(view -> view.value().find(target));
         if (known.isEmpty()) {
             return OutcomeStages.refused(
@@ -229,12 +229,11 @@ public final class InstanceService {
         }
         Optional<Fault> fault =
                 validator.addedMetadata(
-                        known.get()
-                                .withWeight(adjustOverride.weight().orElse(known.get().weight())),
-                        adjustOverride.metadata().orElseGet(TreeMap::new));
+                        known.get().withWeight(command.weight().orElse(known.get().weight())),
+                        command.metadata().orElseGet(TreeMap::new));
         return fault.isPresent()
                 ? OutcomeStages.refused(fault.get())
-                : writer.append(caller, adjustOverride);
+                : writer.append(caller, command);
     }
 
     /**
@@ -254,30 +253,26 @@ public final class InstanceService {
 
     private void logIfHeldByConnection(Caller caller, ServiceName service, String ip, int port) {
         Supplier<Optional<Instance>> listed =
-                () ->
-                        stateMachine
-                                .find(service)
-                                .flatMap(view -> view.value().instances().findEphemeral(ip, port));
+                () -> localView(service).value().instances().findEphemeral(ip, port);
         Optional<Instance> kept = listed.get();
         if (kept.isEmpty()) {
             return;
         }
+        var contacts = stateMachine.contacts(service, List.of(kept.get().address()));
         var _ =
-                stateMachine
-                        .contacts(service, List.of(kept.get().address()))
-                        .thenAccept(
-                                heartbeats -> {
-                                    if (heartbeats.isEmpty() && listed.get().isPresent()) {
-                                        LOG.warn(
-                                                "the instance was not deregistered, because a gRPC"
-                                                        + " client owns it (use pharos service"
-                                                        + " disable to stop calls to it):"
-                                                        + " service={} instance={} by={}",
-                                                service,
-                                                kept.get().address(),
-                                                caller);
-                                    }
-                                });
+                contacts.thenAccept(
+                        heartbeats -> {
+                            if (heartbeats.isEmpty() && listed.get().isPresent()) {
+                                LOG.warn(
+                                        "the instance was not deregistered, because a gRPC"
+                                                + " client owns it (use pharos service"
+                                                + " disable to stop calls to it):"
+                                                + " service={} instance={} by={}",
+                                        service,
+                                        kept.get().address(),
+                                        caller);
+                            }
+                        });
     }
 
     /**
@@ -498,22 +493,19 @@ public final class InstanceService {
     }
 
     private CompletionStage<Void> register(
-            Caller caller, ServiceName service, RegistrationRequest registrationRequest) {
+            Caller caller, ServiceName service, RegistrationRequest request) {
         Optional<Fault> fault = validator.service(service);
-        for (Instance instance : registrationRequest.instances()) {
+        for (Instance instance : request.instances()) {
             fault = fault.or(() -> check(caller, instance));
         }
         if (fault.isPresent()) {
             return OutcomeStages.refused(fault.get());
         }
+        List<Instance> instances = ids.withIds(service, request.instances());
+        long now = runtime.steadyMillis();
         return writer.append(
                 caller,
-                new Register(
-                        service,
-                        registrationRequest.client(),
-                        ids.withIds(service, registrationRequest.instances()),
-                        registrationRequest.sendsHeartbeats(),
-                        runtime.steadyMillis()));
+                new Register(service, request.client(), instances, request.sendsHeartbeats(), now));
     }
 
     private Optional<Fault> check(Caller caller, Instance instance) {

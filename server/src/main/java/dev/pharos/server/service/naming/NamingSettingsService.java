@@ -73,18 +73,14 @@ public final class NamingSettingsService {
             NamingSetting namingSetting,
             String value,
             Function<String, CompletionStage<Void>> setting) {
-        return value.length() > VALUE_MAX
-                ? OutcomeStages.refused(
-                        new Fault.TooLarge(namingSetting.wireName(), value.length(), VALUE_MAX))
-                : namingSetting
-                        .parse(value)
-                        .map(setting)
-                        .orElseGet(
-                                () ->
-                                        OutcomeStages.refused(
-                                                new Fault.Invalid(
-                                                        namingSetting.wireName(),
-                                                        value,
-                                                        namingSetting.expected())));
+        String name = namingSetting.wireName();
+        if (value.length() > VALUE_MAX) {
+            return OutcomeStages.refused(new Fault.TooLarge(name, value.length(), VALUE_MAX));
+        }
+        Fault invalid = new Fault.Invalid(name, value, namingSetting.expected());
+        return namingSetting
+                .parse(value)
+                .map(setting)
+                .orElseGet(() -> OutcomeStages.refused(invalid));
     }
 }

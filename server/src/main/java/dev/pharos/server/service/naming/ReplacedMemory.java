@@ -64,40 +64,29 @@ record ReplacedMemory(NamingStateMachine stateMachine) {
     }
 
     long of(PersistentCommand command) {
+        long bytes = command.bytes();
         return switch (command) {
             case Persist(ServiceName service, Instance instance) ->
-                    ofInstance(service, instance, command.bytes());
-            case AdjustOverride adjustOverride ->
+                    ofInstance(service, instance, bytes);
+            case AdjustOverride adjust ->
                     ofOverride(
-                            command.bytes(),
-                            adjustOverride.service(),
-                            List.of(adjustOverride.target()),
-                            adjustOverride.metadata().orElseGet(TreeMap::new));
-            case OverrideInstances overrideInstances ->
-                    ofOverride(
-                            command.bytes(),
-                            overrideInstances.service(),
-                            overrideInstances.targets(),
-                            overrideInstances.override().metadata());
+                            bytes,
+                            adjust.service(),
+                            List.of(adjust.target()),
+                            adjust.metadata().orElseGet(TreeMap::new));
+            case OverrideInstances all ->
+                    ofOverride(bytes, all.service(), all.targets(), all.override().metadata());
             case MergeMetadata merge ->
-                    ofOverride(command.bytes(), merge.service(), merge.targets(), merge.metadata());
+                    ofOverride(bytes, merge.service(), merge.targets(), merge.metadata());
             case UpdateService update ->
                     view(update.service())
                             .map(ServiceView::definitionOrDefault)
-                            .map(
-                                    before ->
-                                            command.bytes()
-                                                    - update.definition().bytes()
-                                                    + before.bytes())
+                            .map(before -> bytes - update.definition().bytes() + before.bytes())
                             .orElse(0L);
             case UpdateCluster update ->
                     view(update.service())
                             .map(view -> cluster(view, update.cluster().name()))
-                            .map(
-                                    before ->
-                                            command.bytes()
-                                                    - update.cluster().bytes()
-                                                    + before.bytes())
+                            .map(before -> bytes - update.cluster().bytes() + before.bytes())
                             .orElse(0L);
             case PersistentCommand.CreateService _,
                     PersistentCommand.ChangeSetting _,

@@ -62,9 +62,7 @@ public final class ServiceCatalogService {
             Caller caller, ServiceName service, ServiceDefinition definition) {
         writer.requireWrite(caller, service);
         if (stateMachine.find(service).isPresent()) {
-            return OutcomeStages.refused(
-                    new Fault.FailedPrecondition(
-                            Topic.SERVICE, service.grouped(), "it exists already"));
+            return refused(service, "it exists already");
         }
         Optional<Fault> fault = validator.createdService(service);
         return fault.isPresent()
@@ -86,11 +84,7 @@ public final class ServiceCatalogService {
                         .map(view -> !view.value().instances().isEmpty())
                         .orElse(false);
         if (used) {
-            return OutcomeStages.refused(
-                    new Fault.FailedPrecondition(
-                            Topic.SERVICE,
-                            service.grouped(),
-                            "it has instances; deregister them first"));
+            return refused(service, "it has instances; deregister them first");
         }
         return appendIfExists(caller, service, new RemoveService(service));
     }
@@ -181,13 +175,11 @@ public final class ServiceCatalogService {
         Optional<ServiceView> view =
                 stateMachine.findConclusively(service).map(EncodedValue::value);
         if (hasHealthCheck(view, target.cluster())) {
-            return OutcomeStages.refused(
-                    new Fault.FailedPrecondition(
-                            Topic.SERVICE,
-                            service.grouped(),
-                            "health cannot be set by hand, because the cluster "
-                                    + target.cluster()
-                                    + " has health checks; turn them off first"));
+            return refused(
+                    service,
+                    "health cannot be set by hand, because the cluster "
+                            + target.cluster()
+                            + " has health checks; turn them off first");
         }
         Optional<Instance> instance = view.flatMap(all -> all.find(target));
         if (instance.filter(one -> !one.ephemeral()).isPresent()) {
@@ -247,12 +239,8 @@ public final class ServiceCatalogService {
      * not exist.
      */
     public ServiceView get(Caller caller, ServiceName service) {
-        return find(caller, service)
-                .map(EncodedValue::value)
-                .orElseThrow(
-                        () ->
-                                new FaultException(
-                                        new Fault.NotFound(Topic.SERVICE, service.grouped())));
+        Fault missing = new Fault.NotFound(Topic.SERVICE, service.grouped());
+        return find(caller, service).orElseThrow(() -> new FaultException(missing)).value();
     }
 
     /** Returns the services of a namespace, ordered by group and name. */
@@ -324,5 +312,10 @@ public final class ServiceCatalogService {
         return fault.isPresent()
                 ? OutcomeStages.refused(fault.get())
                 : writer.append(caller, command);
+    }
+
+    private static CompletionStage<Void> refused(ServiceName service, String reason) {
+        return OutcomeStages.refused(
+                new Fault.FailedPrecondition(Topic.SERVICE, service.grouped(), reason));
     }
 }

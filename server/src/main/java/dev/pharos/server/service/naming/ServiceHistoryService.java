@@ -134,15 +134,14 @@ public record ServiceHistoryService(
                 BinaryOperator.maxBy(
                         Comparator.comparingLong(contact -> contact.atMillis().orElse(0L)));
         return askAll(records -> records.contacts(service, addresses))
+                .thenApply(answers -> answers.stream().flatMap(answer -> answer.known().stream()))
                 .thenApply(
-                        answers ->
-                                answers.stream()
-                                        .flatMap(answer -> answer.known().stream())
-                                        .collect(
-                                                Collectors.toMap(
-                                                        InstanceRecords.Contact::address,
-                                                        contact -> contact,
-                                                        latest)));
+                        all ->
+                                all.collect(
+                                        Collectors.toMap(
+                                                InstanceRecords.Contact::address,
+                                                one -> one,
+                                                latest)));
     }
 
     /** Returns the last known address of a node, or its id if no address is known. */
@@ -153,30 +152,17 @@ public record ServiceHistoryService(
     private <T> CompletionStage<List<Answer<T>>> askAll(
             Function<InstanceRecords, CompletionStage<List<T>>> query) {
         ClusterView.Cluster cluster = view.now();
-        CompletionStage<List<Answer<T>>> all = CompletableFuture.completedStage(List.of());
+        CompletionStage<Stream<Answer<T>>> all = CompletableFuture.completedStage(Stream.empty());
         for (ClusterView.Node node : cluster.nodes()) {
             CompletionStage<Optional<List<T>>> items =
                     node.id()
                             .map(id -> id.equals(cluster.self()) ? here : peers.apply(id))
-                            .map(
-                                    records ->
-                                            query.apply(records)
-                                                    .handle(
-                                                            (known, _) ->
-                                                                    Optional.ofNullable(known)))
+                            .map(query)
+                            .map(asked -> asked.handle((known, _) -> Optional.ofNullable(known)))
                             .orElseGet(() -> CompletableFuture.completedStage(Optional.empty()));
-            all =
-                    all.thenCombine(
-                            items,
-                            (others, own) ->
-                                    Stream.concat(
-                                                    others.stream(),
-                                                    Stream.of(
-                                                            new Answer<>(
-                                                                    node.address().toString(),
-                                                                    own)))
-                                            .toList());
+            var answer = items.thenApply(own -> new Answer<>(node.address().toString(), own));
+            all = all.thenCombine(answer, (others, own) -> Stream.concat(others, Stream.of(own)));
         }
-        return all;
+        return all.thenApply(Stream::toList);
     }
 }

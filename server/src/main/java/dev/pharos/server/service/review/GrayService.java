@@ -56,17 +56,16 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
                 text.isPresent()
                         ? Optional.empty()
                         : Optional.of(gray(view(caller, key), rule.name()).content());
-        await(
-                configs.write(
-                        caller,
-                        new ConfigEdit.Replace(
-                                key,
-                                text.or(() -> kept.map(ConfigContent::text)).orElseThrow(),
-                                kept.map(ConfigContent::type).orElse(""),
-                                kept.map(ConfigContent::encryptedKey).orElse(""),
-                                ConfigMetadata.NONE,
-                                Optional.of(rule),
-                                kept.map(content -> new Expected(content.md5(), true)))));
+        ConfigEdit edit =
+                new ConfigEdit.Replace(
+                        key,
+                        text.or(() -> kept.map(ConfigContent::text)).orElseThrow(),
+                        kept.map(ConfigContent::type).orElse(""),
+                        kept.map(ConfigContent::encryptedKey).orElse(""),
+                        ConfigMetadata.NONE,
+                        Optional.of(rule),
+                        kept.map(content -> new Expected(content.md5(), true)));
+        await(configs.write(caller, edit));
     }
 
     /**
@@ -119,12 +118,8 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
                         metadata,
                         Optional.empty(),
                         Optional.of(unchanged));
-        await(
-                configs.editor()
-                        .write(
-                                caller,
-                                List.of(publish, new ConfigEdit.StopGray(key, name)),
-                                ConfigEditor.Options.STANDARD));
+        List<ConfigEdit> edits = List.of(publish, new ConfigEdit.StopGray(key, name));
+        await(configs.editor().write(caller, edits, ConfigEditor.Options.STANDARD));
     }
 
     /**

@@ -49,22 +49,12 @@ public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
                                     instanceof GrayRelease.TagRule(String tag)
                             ? " --tag " + ShellWords.quoted(tag)
                             : "";
-            found.add(
-                    finding(
-                            FindingKind.GRAY_OF_REMOVED,
-                            "configurations",
-                            ofRemoved.size(),
-                            first.key(),
-                            option));
+            FindingKind kind = FindingKind.GRAY_OF_REMOVED;
+            found.add(finding(kind, "configurations", ofRemoved.size(), first.key(), option));
         }
         if (!ofClosed.isEmpty()) {
-            found.add(
-                    finding(
-                            FindingKind.GRAY_OF_CLOSED_REQUEST,
-                            "change requests",
-                            ofClosed.size(),
-                            ofClosed.getFirst(),
-                            ""));
+            FindingKind kind = FindingKind.GRAY_OF_CLOSED_REQUEST;
+            found.add(finding(kind, "change requests", ofClosed.size(), ofClosed.getFirst(), ""));
         }
         return found;
     }
@@ -80,37 +70,28 @@ public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
         if (view.formal().isPresent()) {
             return Optional.empty();
         }
-        if (configs.history(view.key()).stream().allMatch(row -> row.gray().isPresent())) {
+        Optional<HistoryRow> last =
+                configs.history(view.key()).stream()
+                        .filter(row -> row.gray().isEmpty())
+                        .findFirst();
+        if (last.isEmpty()) {
             long before = requests.log().runtime().millis() - LEFTOVER_AGE_MIN.toMillis();
             return view.grays().stream()
                     .filter(gray -> gray.modified().atMillis() < before)
                     .filter(gray -> !hasHistory(view.key(), gray))
                     .findFirst();
         }
-        return configs.history(view.key()).stream()
-                .filter(row -> row.gray().isEmpty())
-                .findFirst()
-                .flatMap(
-                        last ->
-                                view.grays().stream()
-                                        .filter(
-                                                gray ->
-                                                        last.operation()
-                                                                        != HistoryRow.Operation
-                                                                                .DELETE
-                                                                || gray.modified().atMillis()
-                                                                        <= last.changed()
-                                                                                .atMillis())
-                                        .findFirst());
+        boolean isRemoval = last.get().operation() == HistoryRow.Operation.DELETE;
+        long lastMillis = last.get().changed().atMillis();
+        return view.grays().stream()
+                .filter(gray -> !isRemoval || gray.modified().atMillis() <= lastMillis)
+                .findFirst();
     }
 
     private boolean hasHistory(ConfigKey key, GrayRelease gray) {
         return configs.history(key).stream()
-                .anyMatch(
-                        row ->
-                                row.gray()
-                                        .map(GrayRelease.Rule::name)
-                                        .equals(Optional.of(gray.rule().name())));
+                .flatMap(row -> row.gray().stream())
+                .anyMatch(rule -> rule.name().equals(gray.rule().name()));
     }
 
     private static Findings.Finding finding(

@@ -33,12 +33,7 @@ public record ProtectionService(
         Stream<Protection> lost =
                 lost(Safeguard.Kind.PROTECTION)
                         .filter(namespace -> !log.view().isProtected(namespace))
-                        .map(
-                                namespace ->
-                                        new Protection(
-                                                namespace,
-                                                Protection.COLORS.getFirst(),
-                                                List.of()));
+                        .map(ProtectionService::standard);
         return Stream.concat(log.view().protections().values().stream(), lost)
                 .sorted(Comparator.comparing(Protection::namespace))
                 .toList();
@@ -54,6 +49,10 @@ public record ProtectionService(
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    private static Protection standard(Namespace namespace) {
+        return new Protection(namespace, Protection.COLORS.getFirst(), List.of());
     }
 
     private Stream<Namespace> lost(Safeguard.Kind kind) {
@@ -110,22 +109,13 @@ public record ProtectionService(
             Optional<String> color,
             Optional<List<String>> exemptRoles) {
         Caller caller = administrator(given, namespace);
-        Optional<Protection> before = log.view().protections().get(namespace);
+        Protection before = log.view().protections().get(namespace).orElse(standard(namespace));
         if (!guard.isProtected(namespace)) {
             namespaces.requireKnown(namespace);
         }
-        Protection protection =
-                new Protection(
-                        namespace,
-                        color.or(() -> before.map(Protection::color))
-                                .orElse(Protection.COLORS.getFirst()),
-                        exemptRoles
-                                .or(() -> before.map(Protection::exemptRoles))
-                                .orElse(List.of())
-                                .stream()
-                                .distinct()
-                                .sorted()
-                                .toList());
+        List<String> roles =
+                exemptRoles.orElse(before.exemptRoles()).stream().distinct().sorted().toList();
+        Protection protection = new Protection(namespace, color.orElse(before.color()), roles);
         check(protection);
         append(caller, new ReviewCommand.Protect(protection, log.stamp(caller)));
         return notices(protection);

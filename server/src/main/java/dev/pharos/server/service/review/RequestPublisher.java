@@ -123,16 +123,8 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWrite
     private void audit(Caller caller, ChangeRequest request) {
         String undone = request.reverts() == 0 ? "" : " rolls-back=" + request.reverts();
         String configs = ConfigKey.brief(request.proposal().keys());
-        await(
-                log.access()
-                        .audit()
-                        .record(
-                                caller,
-                                "publish request="
-                                        + request.id()
-                                        + undone
-                                        + " configs="
-                                        + configs));
+        String change = "publish request=" + request.id() + undone + " configs=" + configs;
+        await(log.access().audit().record(caller, change));
     }
 
     /**
@@ -144,19 +136,17 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWrite
     }
 
     private void watch(BooleanSupplier leads, long seen, int looks) {
-        log.runtime()
-                .after(
-                        WATCH_INTERVAL,
-                        log.runtime().tasks(),
-                        () -> {
-                            Optional<Publication> running = log.stateMachine().view().publication();
-                            long number = running.map(Publication::number).orElse(0L);
-                            int now = number == seen ? Math.min(looks + 1, LOOKS_MAX) : 1;
-                            if (running.isPresent() && now == LOOKS_MAX && leads.getAsBoolean()) {
-                                settle(running.get());
-                            }
-                            watch(leads, number, now);
-                        });
+        log.runtime().after(WATCH_INTERVAL, log.runtime().tasks(), () -> check(leads, seen, looks));
+    }
+
+    private void check(BooleanSupplier leads, long seen, int looks) {
+        Optional<Publication> running = log.stateMachine().view().publication();
+        long number = running.map(Publication::number).orElse(0L);
+        int now = number == seen ? Math.min(looks + 1, LOOKS_MAX) : 1;
+        if (running.isPresent() && now == LOOKS_MAX && leads.getAsBoolean()) {
+            settle(running.get());
+        }
+        watch(leads, number, now);
     }
 
     private void settle(Publication publication) {

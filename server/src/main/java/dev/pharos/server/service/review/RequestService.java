@@ -30,6 +30,7 @@ import dev.pharos.server.spi.Caller;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -151,21 +152,16 @@ public record RequestService(
         if (changes.isEmpty() && start == Start.PUBLISH) {
             return Optional.empty();
         }
-        return Optional.of(
-                create(
-                        known,
-                        new Create(namespace, proposal(note, changes), 0, log.stamp(known)),
-                        start));
+        Create create = new Create(namespace, proposal(note, changes), 0, log.stamp(known));
+        return Optional.of(create(known, create, start));
     }
 
     private ChangeRequest create(Caller caller, Create create, Start start) {
-        return log.find(
-                start == Start.REVIEW
-                        ? log.append(caller, create).request()
-                        : publisher.publish(
-                                caller,
-                                new CreateAndPublish(
-                                        create, guard.isExempt(caller, create.namespace()))));
+        if (start == Start.REVIEW) {
+            return log.find(log.append(caller, create).request());
+        }
+        boolean isExempt = guard.isExempt(caller, create.namespace());
+        return log.find(publisher.publish(caller, new CreateAndPublish(create, isExempt)));
     }
 
     /**
@@ -182,14 +178,10 @@ public record RequestService(
         Opened opened = open(caller, id, Action.WRITE);
         Proposal before = opened.request().proposal();
         writer.catchUp();
-        Proposal after =
-                proposal(
-                        note.orElse(before.note()),
-                        planner.plan(
-                                opened.caller(),
-                                before.changes(),
-                                edits.apply(opened.request().namespace())));
         Caller known = opened.caller();
+        ChangePlanner.Edits added = edits.apply(opened.request().namespace());
+        List<ConfigChange> changes = planner.plan(known, before.changes(), added);
+        Proposal after = proposal(note.orElse(before.note()), changes);
         after.keys().forEach(key -> log.access().requireWrite(known, key));
         Revise revise = new Revise(id, opened.request().revision(), after, log.stamp(known));
         return close(opened, revise, fits(Operation.REVISE, known, opened.request()));
@@ -313,14 +305,10 @@ public record RequestService(
                             + request.namespace().id()
                             + " is protected, so a second user has to approve it first");
         }
-        return log.find(
-                publisher.publish(
-                        known,
-                        new BeginPublication(
-                                id,
-                                revision.orElse(request.revision()),
-                                guard.isExempt(known, request.namespace()),
-                                log.stamp(known))));
+        int seen = revision.orElse(request.revision());
+        boolean isExempt = guard.isExempt(known, request.namespace());
+        var begin = new BeginPublication(id, seen, isExempt, log.stamp(known));
+        return log.find(publisher.publish(known, begin));
     }
 
     /**
@@ -411,13 +399,9 @@ public record RequestService(
     }
 
     private boolean permits(Caller caller, Action action, ChangeRequest request) {
-        return log.access().permits(caller, action, Resource.configs(request.namespace()))
-                || request.proposal().changes().stream()
-                        .allMatch(
-                                change ->
-                                        log.access()
-                                                .permits(
-                                                        caller, action, Resource.of(change.key())));
+        Predicate<Resource> permits = resource -> log.access().permits(caller, action, resource);
+        return permits.test(Resource.configs(request.namespace()))
+                || request.proposal().keys().stream().map(Resource::of).allMatch(permits);
     }
 
     private static Proposal proposal(String note, List<ConfigChange> changes) {

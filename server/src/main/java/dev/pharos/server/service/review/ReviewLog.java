@@ -52,14 +52,11 @@ public record ReviewLog(
         if (id > view().counters().request()) {
             catchUp();
         }
+        Fault missing = new Fault.NotFound(Fault.Topic.REQUEST, Long.toString(id));
         return view().requests()
                 .get(id)
-                .map(request -> request.map(decryption))
-                .orElseThrow(
-                        () ->
-                                new FaultException(
-                                        new Fault.NotFound(
-                                                Fault.Topic.REQUEST, Long.toString(id))));
+                .orElseThrow(() -> new FaultException(missing))
+                .map(decryption);
     }
 
     /** Waits until this node has applied all commands that were acknowledged before the call. */

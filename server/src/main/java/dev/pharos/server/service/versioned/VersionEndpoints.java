@@ -61,18 +61,12 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
      */
     public CompletionStage<Void> replace(
             Caller caller, ServiceName service, Instance.Address address) {
+        String ip = address.ip();
+        int port = address.port();
+        String cluster = address.cluster();
+        String id = Instance.defaultId(ip, port, cluster, service);
         Instance instance =
-                new Instance(
-                        address.ip(),
-                        address.port(),
-                        address.cluster(),
-                        1,
-                        true,
-                        true,
-                        false,
-                        new TreeMap<>(),
-                        Instance.defaultId(
-                                address.ip(), address.port(), address.cluster(), service));
+                new Instance(ip, port, cluster, 1, true, true, false, new TreeMap<>(), id);
         ServiceDefinition definition =
                 ServiceDefinition.DEFAULT.withClusters(
                         new TreeMap<>(Map.of(UNCHECKED.name(), UNCHECKED)));

@@ -63,17 +63,11 @@ public record VersionStore(NodeRuntime runtime, ConfigService configs) {
          * name, unless it is too long for the database.
          */
         public ConfigEdit.Replace put(String json, String owner, List<String> tags) {
-            return new ConfigEdit.Replace(
-                    key,
-                    ConfigContent.of(json, "json", ""),
-                    new ConfigMetadata(
-                            Optional.of(owner).filter(app -> app.length() <= COLUMN_MAX),
-                            Optional.of(tags),
-                            Optional.empty(),
-                            Optional.empty(),
-                            Optional.empty(),
-                            Optional.empty()),
-                    unchanged());
+            Optional<String> app = Optional.of(owner).filter(name -> name.length() <= COLUMN_MAX);
+            Optional<String> none = Optional.empty();
+            var metadata = new ConfigMetadata(app, Optional.of(tags), none, none, none, none);
+            ConfigContent content = ConfigContent.of(json, "json", "");
+            return new ConfigEdit.Replace(key, content, metadata, unchanged());
         }
 
         public ConfigEdit remove() {

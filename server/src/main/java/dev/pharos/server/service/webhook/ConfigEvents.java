@@ -166,19 +166,9 @@ public final class ConfigEvents {
             ConfigKey key,
             String gray,
             Configuration.AuditStamp by) {
-        return new WebhookEvent(
-                id,
-                type,
-                by.atMillis(),
-                Optional.of(key.namespace()),
-                Map.of(
-                        "group",
-                        key.group(),
-                        "dataId",
-                        key.dataId(),
-                        "gray",
-                        gray,
-                        "user",
-                        by.author().user()));
+        String user = by.author().user();
+        var fields =
+                Map.of("group", key.group(), "dataId", key.dataId(), "gray", gray, "user", user);
+        return new WebhookEvent(id, type, by.atMillis(), Optional.of(key.namespace()), fields);
     }
 }

@@ -37,12 +37,8 @@ record HistoryScan(List<HistoryRow> rows, HistoryCursor next, boolean isComplete
                 tail.isEmpty()
                         || tail.getLast().number() < cursor.number()
                         || tail.stream()
-                                .anyMatch(
-                                        row ->
-                                                row.number() == cursor.number()
-                                                        && !row.key()
-                                                                .toString()
-                                                                .equals(cursor.key()));
+                                .filter(row -> row.number() == cursor.number())
+                                .anyMatch(row -> !row.key().toString().equals(cursor.key()));
         if (isRenumbered) {
             return byTime(cursor, sorted(history.get().filter(row -> row.number() <= last)));
         }

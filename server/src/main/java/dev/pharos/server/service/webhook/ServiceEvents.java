@@ -134,17 +134,12 @@ public final class ServiceEvents {
 
     private WebhookEvent event(ServiceName name, long agoMillis) {
         long atMillis = log.runtime().millis() - agoMillis;
+        String count = Integer.toString(instances(name).size());
         return new WebhookEvent(
                 Conditions.id(name, atMillis),
                 WebhookEvent.Type.SERVICE_DOWN,
                 atMillis,
                 Optional.of(name.namespace()),
-                Map.of(
-                        "group",
-                        name.group(),
-                        "service",
-                        name.name(),
-                        "instances",
-                        Integer.toString(instances(name).size())));
+                Map.of("group", name.group(), "service", name.name(), "instances", count));
     }
 }

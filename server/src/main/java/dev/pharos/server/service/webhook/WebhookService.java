@@ -84,17 +84,12 @@ public record WebhookService(
     public void add(Caller caller, String name, Values values) {
         writer.access().requireAdmin(caller, WEBHOOKS);
         if (!name.matches("[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,63}")) {
-            throw invalid("name", name, "up to 64 letters, digits, dots, hyphens and underscores");
+            throw FaultException.invalid(
+                    "name", name, "up to 64 letters, digits, dots, hyphens and underscores");
         }
+        List<WebhookEvent.Kind> kinds = List.of(WebhookEvent.Kind.values());
         var standard =
-                new Webhook(
-                        name,
-                        "",
-                        Format.JSON,
-                        "",
-                        List.of(WebhookEvent.Kind.values()),
-                        List.of(),
-                        Webhook.Language.EN);
+                new Webhook(name, "", Format.JSON, "", kinds, List.of(), Webhook.Language.EN);
         save(caller, standard, values, true);
     }
 
@@ -138,7 +133,8 @@ public record WebhookService(
         checkUrl(webhook);
         checkSecret(webhook);
         if (webhook.kinds().isEmpty()) {
-            throw invalid("events", "", "one or more of config, request, service, finding");
+            throw FaultException.invalid(
+                    "events", "", "one or more of config, request, service, finding");
         }
         if (webhook.namespaces().size() > NAMESPACES_MAX) {
             throw FaultException.tooLarge(
@@ -147,7 +143,7 @@ public record WebhookService(
         for (Namespace one : webhook.namespaces()) {
             Optional<String> expected = one.expected(NAMESPACE_LENGTH_MAX);
             if (expected.isPresent()) {
-                throw invalid("namespaces", one.id(), expected.get());
+                throw FaultException.invalid("namespaces", one.id(), expected.get());
             }
             if (!before.namespaces().contains(one)) {
                 requireKnown.accept(one);
@@ -169,14 +165,15 @@ public record WebhookService(
                 WebhookUrl.parse(webhook.url())
                         .orElseThrow(
                                 () ->
-                                        invalid(
+                                        FaultException.invalid(
                                                 "url",
                                                 webhook.url().isEmpty() ? "" : "not a valid URL",
                                                 "http:// or https:// and a host, without spaces,"
                                                         + " user@ or #"));
         Optional<String> refusal = sender.refusal(url);
         if (refusal.isPresent()) {
-            throw invalid("url", refusal.get(), "an address in the allowed networks");
+            throw FaultException.invalid(
+                    "url", refusal.get(), "an address in the allowed networks");
         }
     }
 
@@ -186,12 +183,8 @@ public record WebhookService(
         }
         if (!webhook.secret().isEmpty()
                 && (webhook.format() == Format.WECOM || webhook.format() == Format.SLACK)) {
-            throw invalid(
+            throw FaultException.invalid(
                     "secret", "set", "no secret, because WeCom and Slack do not check signatures");
         }
-    }
-
-    private static FaultException invalid(String field, String value, String expected) {
-        return FaultException.invalid(field, value, expected);
     }
 }
