@@ -200,8 +200,8 @@ public record ConfigEditor(
                             problem.get().shownFor(key).reason(),
                             "a content that parses, because the namespace "
                                     + key.namespace().id()
-                                    + " requires valid syntax. To publish it anyway, create a"
-                                    + " change request with --force");
+                                    + " checks the syntax. To publish it anyway, create a change"
+                                    + " request with --force");
             throw writer.logRefused(caller, key, new FaultException(fault));
         }
     }

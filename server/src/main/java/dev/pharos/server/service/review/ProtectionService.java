@@ -167,9 +167,9 @@ public record ProtectionService(
     private List<String> notices(Protection protection) {
         List<String> notices = new ArrayList<>();
         notices.add(
-                "Direct writes are refused on every API, including APIs that need no login."
-                        + " Programs that publish to this namespace (pipelines, Dubbo, Sentinel)"
-                        + " must log in as a user with an exempt role and write permission. So must"
+                "Direct writes are refused on every API, even on APIs without a login. Programs"
+                        + " that publish to this namespace (pipelines, Dubbo, Sentinel) must log in"
+                        + " as a user with an exempt role and write permission. The same applies to"
                         + " MCP servers and agents that register their endpoints.");
         notices.add(
                 hasDatabase
