@@ -28,7 +28,7 @@ if defined JVM_XMX set "HEAP=%HEAP% -Xmx%JVM_XMX%"
 exit /b 0
 
 :no_distribution
->&2 echo pharos: "%BASE%" is no distribution: unpack pharos-server-VERSION.zip, and use its scripts
+>&2 echo pharos: "%BASE%" is not a distribution: unpack pharos-server-VERSION.zip, and use its scripts
 exit /b 1
 
 rem Sets FOUND to this folder, if it is the first whose release file names Java 25 or newer.

@@ -24,15 +24,15 @@ die() {
 
 # no_folder DIR FLAG: reports a folder that cannot be created or written; FLAG selects another one.
 no_folder() {
-    die "the folder $1 cannot be written (folder-not-writable; remedy: make it a folder that this" \
-        "user can write to; or select another with $2)"
+    die "the folder $1 cannot be written (folder-not-writable; remedy: make sure that it is a folder that this" \
+        "user can write to, or select another folder with $2)"
 }
 
 # no_room DIR: reports a folder in which files can be created but not written.
 no_room() {
     rm -f "$said"
-    die "nothing can be written in $1: as a rule the disk is full (disk-full; remedy: make room on" \
-        "that disk, but remove no file of the data folder; df $(typed "$1") shows what there is)"
+    die "nothing can be written in $1, probably because the disk is full (disk-full; remedy: free space on" \
+        "that disk, but do not delete files in the data folder; df $(typed "$1") shows the free space)"
 }
 
 # Quotes a word for the shell, if necessary.
@@ -238,16 +238,16 @@ debug_flag() {
 need_limits() {
     addresses=$(addresses)
     if [ "$addresses" != unlimited ] && [ "$addresses" -lt $((ADDRESS_LEAST_MB * 1024)) ]; then
-        die "too little memory: ulimit -v gives a process $((addresses / 1024)) MB of addresses" \
-            "(too-little-memory; remedy: allow at least $ADDRESS_LEAST_MB MB: ulimit -v unlimited," \
+        die "too little memory: ulimit -v limits a process to $((addresses / 1024)) MB of address space" \
+            "(too-little-memory; remedy: allow at least $ADDRESS_LEAST_MB MB; for example, run ulimit -v unlimited" \
             "before the start)"
     fi
     # shellcheck disable=SC3045
     files=$(ulimit -H -n 2>/dev/null || say unlimited)
     if [ "$files" != unlimited ] && [ "$files" -lt "$FILES_LEAST" ]; then
-        die "ulimit -n gives a process $files open files and connections (too-few-open-files;" \
-            "remedy: allow at least $FILES_LEAST to start, and one more for each client:" \
-            "ulimit -n 65536, before the start)"
+        die "ulimit -n limits a process to $files open files and connections (too-few-open-files;" \
+            "remedy: allow at least $FILES_LEAST to start, and one more for each client;" \
+            "for example, run ulimit -n 65536 before the start)"
     fi
 }
 
@@ -280,7 +280,7 @@ ANY_CPU='-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCachi
 run_java() {
     lib=$1
     case $lib in
-        *:*) die "Java ends a path at a colon, and $lib has one (expected: a folder without)" ;;
+        *:*) die "the path $lib contains a colon, which Java cannot handle; move Pharos to a path without a colon" ;;
     esac
     # Without a locale Java only supports ASCII, also in file names.
     case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
@@ -400,7 +400,7 @@ give_up() {
     kill "$node" 2>/dev/null || :
     wait "$node" 2>/dev/null || :
     rm -f "$DATA/first-login"
-    say "pharos: $2; the node that was starting (pid $node) is ended" >>"$said"
+    say "pharos: $2; the node that was starting (pid $node) has been stopped" >>"$said"
     show_failure
     exit "$1"
 }
@@ -411,20 +411,20 @@ explain_failure() {
     ! grep -q '^pharos: ' "$said" || return 0
     memory="too little memory for the Java in $JAVA_HOME"
     remedy="too-little-memory; remedy:"
-    less="$remedy give this machine or container more, or set JVM_XMX to less"
+    less="$remedy give this machine or container more memory, or lower JVM_XMX"
     if grep -q 'OutOfMemoryError' "$said"; then
-        because="too little memory: $(reason OutOfMemoryError) ($remedy JVM_XMX makes the heap larger)"
+        because="too little memory: $(reason OutOfMemoryError) ($remedy raise JVM_XMX to get a larger heap)"
     elif grep -q "$NO_MEMORY" "$said"; then
-        because="$memory: $(reason "$NO_MEMORY") ($less; ulimit -a shows what limits it)"
+        because="$memory: $(reason "$NO_MEMORY") ($less; ulimit -a shows the limits of the process)"
     elif [ "$1" = 137 ]; then
-        because="the node was killed while it began, by the system as a rule: $memory ($less)"
+        because="the node was killed during its start, probably by the system: $memory ($less)"
     elif grep -q 'Could not create the Java Virtual Machine\|during initialization of VM' "$said"; then
         because="the Java in $JAVA_HOME does not start: $(grep -v '^Error\|^JAVA_HOME' "$said" | head -n 1)"
-        because="$because (expected: flags that it knows, in JVM_XMX, JAVA_OPT, PHAROS_JAVA_OPTS, ...)"
+        because="$because (check the flags in JVM_XMX, JAVA_OPT, PHAROS_JAVA_OPTS and similar variables)"
     elif grep -q 'Exception\|Error' "$said"; then
-        because="the node ended with $1: $(reason 'Exception\|Error') (all it said: $START_OUT)"
+        because="the node exited with code $1: $(reason 'Exception\|Error') (the full output is in $START_OUT)"
     else
-        because="the node ended with $1 and did not say why (what it said: $START_OUT)"
+        because="the node exited with code $1 and gave no reason (its output is in $START_OUT)"
     fi
     say "pharos: $because" >>"$said"
 }
@@ -449,12 +449,12 @@ stop_node() {
         return
     fi
     if ! kill "$pid" 2>/dev/null && is_node "$pid"; then
-        die "the node on $DATA (pid $pid) is another user's: that user, or root, can stop it"
+        die "the node on $DATA (pid $pid) belongs to another user; stop it as that user or as root"
     fi
     end=$(($(date +%s) + STOP_SECONDS))
     while is_node "$pid"; do
         [ "$(date +%s)" -lt "$end" ] ||
-            die "the node still runs after $STOP_SECONDS s (pid $pid); kill -9 $pid ends it for sure"
+            die "the node is still running after $STOP_SECONDS s; to force it to stop, run kill -9 $pid"
         sleep 0.1
     done
     say "stopped: pid $pid, data $DATA"

@@ -15,8 +15,8 @@ usage() {
     cat <<'TEXT'
 usage: demo [flags]       three nodes with sample data in a scratch folder, until Ctrl-C
 
-  --mysql       keep the configurations in a MariaDB of the demo's own; it must be installed
-  --port PORT   HTTP port of the first node (8850); the others take the next two
+  --mysql       store the configurations in a temporary MariaDB; MariaDB must be installed
+  --port PORT   HTTP port of the first node (default: 8850); the other nodes use the next two ports
 TEXT
 }
 
@@ -123,7 +123,7 @@ start_nodes() {
         say "starting the node on $port ..."
         make_node "$port"
         started=$(isolated sh "$SCRATCH/$port/bin/startup.sh") ||
-            die "the demo cannot begin; if a port is taken, give the demo other ones: --port $((PORT + 10))"
+            die "the demo cannot start; if a port is in use, select other ports: --port $((PORT + 10))"
         LOGIN=$(say "$started" | sed -n 's/^administrator: \(user .*, password [^ ]*\).*/\1/p')$LOGIN
     done
 }

@@ -6,7 +6,7 @@ RUNTIME=$(dirname "$BIN")/runtime
 
 # In a clone of the repository there is no lib folder.
 need_distribution() {
-    [ -d "$LIB" ] || die "$(dirname "$BIN") is no distribution: make one first, with ./pharos package," \
+    [ -d "$LIB" ] || die "$(dirname "$BIN") is not a distribution: make one first, with ./pharos package," \
         "or run a node from the sources, with ./pharos start"
 }
 

@@ -12,11 +12,11 @@ usage() {
 usage: startup.sh [flags]       start the node of this folder in the background
 
   -m standalone|cluster   standalone node, or node of a cluster (default: MODE, or cluster)
-  -f all|config|naming    services to offer (all)
-  -p embedded             keep configurations in the data folder, although db.num is set
+  -f all|config|naming    services to offer (default: all)
+  -p embedded             keep configurations in the data folder, even if db.num is set
   -c HOST:PORT,...        the nodes of a cluster, instead of conf/cluster.conf
   --home DIR              folder with conf, data and logs, for a second node of the same unpacked
-                          distribution (the unpacked folder; as -Dnacos.home in JAVA_OPT)
+                          distribution (default: the unpacked folder; same as -Dnacos.home)
   --foreground            run in the foreground and write to the terminal, for containers
   other flags are passed to the node: --port 8850, --conf FILE, --set KEY=VALUE, -DKEY=VALUE
 
@@ -79,7 +79,7 @@ read_flags() {
     done
 }
 
-wrong() { WRONG=${WRONG:-"$* (startup.sh --help shows them)"}; }
+wrong() { WRONG=${WRONG:-"$* (see startup.sh --help)"}; }
 
 # Passes a flag to the node. Makes a file path absolute, because the node runs in its home folder.
 of_node() {
@@ -101,7 +101,7 @@ refuse_second() {
     START_OUT=
     stop="sh $(typed "$BIN/shutdown.sh")"
     [ -z "$HOME_ASKED" ] || stop="$stop --home $(typed "$NODE_HOME")"
-    die "a node already runs from $NODE_HOME: $(told) (folder-locked; remedy: $stop ends it)"
+    die "a node already runs from $NODE_HOME: $(told) (folder-locked; remedy: stop it with $stop)"
 }
 
 start() {

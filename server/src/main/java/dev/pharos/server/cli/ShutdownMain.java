@@ -39,9 +39,10 @@ final class ShutdownMain {
             while (DataFolder.runningNodeNote(data).isPresent()) {
                 if (System.nanoTime() - end > 0) {
                     throw new IOException(
-                            "the node is still running after %d s (%s); to force it to stop, run"
-                                    + " taskkill /f /%s"
-                                            .formatted(STOPPING_MAX.toSeconds(), pid, pid));
+                            "the node is still running after "
+                                    + STOPPING_MAX.toSeconds()
+                                    + " s; to force it to stop, run taskkill /f /"
+                                    + pid);
                 }
                 // The file is created again in each round, because a starting node deletes it.
                 stopFile.create();

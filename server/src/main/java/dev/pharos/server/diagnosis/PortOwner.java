@@ -130,8 +130,8 @@ public final class PortOwner {
     static boolean holdsAny(long pid, Set<String> targets) {
         try (Stream<Path> files = Files.list(PROC.resolve(pid + "/fd"))) {
             return files.map(PortOwner::target).anyMatch(targets::contains);
-            // The process belongs to another user, or has ended.
         } catch (IOException | UncheckedIOException _) {
+            // The process belongs to another user, or has ended.
             return false;
         }
     }

@@ -61,8 +61,8 @@ public final class StageFailures {
             future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            // The caller continues without the result.
         } catch (ExecutionException | TimeoutException _) {
+            // The caller continues without the result.
         }
     }
 

@@ -75,7 +75,7 @@ final class ScriptTest {
             assertThat(said.lines())
                     .singleElement()
                     .asString()
-                    .startsWith("pharos: " + top + " is no distribution: make one first");
+                    .startsWith("pharos: " + top + " is not a distribution: make one first");
         }
         assertThat(top.resolve("data")).doesNotExist();
     }

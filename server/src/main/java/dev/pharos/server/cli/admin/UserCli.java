@@ -107,7 +107,7 @@ public final class UserCli {
     int add(
             @Mixin NodeCommand command,
             @Mixin Password password,
-            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "NAME", description = "The name of the user.") String name,
             @Option(names = "--admin", description = "Make the user an administrator.")
                     boolean admin,
             @Option(
@@ -141,7 +141,7 @@ public final class UserCli {
     int reset(
             @Mixin NodeCommand command,
             @Mixin Password password,
-            @Parameters(paramLabel = "NAME") String name)
+            @Parameters(paramLabel = "NAME", description = "The name of the user.") String name)
             throws IOException {
         NodeClient node = command.node();
         String chosen = password.choose();
@@ -151,7 +151,9 @@ public final class UserCli {
     }
 
     @Command(description = "Remove a user. The last administrator cannot be removed.")
-    int remove(@Mixin NodeCommand command, @Parameters(paramLabel = "NAME") String name)
+    int remove(
+            @Mixin NodeCommand command,
+            @Parameters(paramLabel = "NAME", description = "The name of the user.") String name)
             throws IOException {
         NodeClient node = command.node();
         Map<String, String> same = Map.of("search", "accurate", "username", name);

@@ -154,7 +154,7 @@ public final class WebhookCli {
     int add(
             @Mixin NodeCommand command,
             @Mixin Values values,
-            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "NAME", description = "The name of the webhook.") String name,
             @Parameters(paramLabel = "URL", description = URL) String url)
             throws IOException {
         NodeClient node = command.node();
@@ -166,7 +166,7 @@ public final class WebhookCli {
     int change(
             @Mixin NodeCommand command,
             @Mixin Values values,
-            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "NAME", description = "The name of the webhook.") String name,
             @Option(names = "--url", paramLabel = "URL", description = URL) @Nullable String url,
             @Option(names = "--no-secret", description = "Stop signing the messages.")
                     boolean dropsSecret)
@@ -181,7 +181,9 @@ public final class WebhookCli {
     }
 
     @Command(description = "Remove a webhook and discard its undelivered events.")
-    int remove(@Mixin NodeCommand command, @Parameters(paramLabel = "NAME") String name)
+    int remove(
+            @Mixin NodeCommand command,
+            @Parameters(paramLabel = "NAME", description = "The name of the webhook.") String name)
             throws IOException {
         NodeClient node = command.node();
         if (node.object(PATH, Map.of()).objects("data").stream()
@@ -197,7 +199,9 @@ public final class WebhookCli {
             description =
                     "Send a test message now. The exit code is 1 if the receiver does not accept"
                             + " it.")
-    int test(@Mixin NodeCommand command, @Parameters(paramLabel = "NAME") String name)
+    int test(
+            @Mixin NodeCommand command,
+            @Parameters(paramLabel = "NAME", description = "The name of the webhook.") String name)
             throws IOException {
         NodeClient node = command.node();
         JsonObject result =

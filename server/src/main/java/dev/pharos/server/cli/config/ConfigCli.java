@@ -95,9 +95,24 @@ public final class ConfigCli {
             })
     int list(
             @Mixin NodeCommand command,
-            @Option(names = "--data-id", defaultValue = "*", paramLabel = "NAME") String dataId,
-            @Option(names = "--group", defaultValue = "*", paramLabel = "NAME") String group,
-            @Option(names = "--namespace", defaultValue = "", paramLabel = "ID") String namespace)
+            @Option(
+                            names = "--data-id",
+                            defaultValue = "*",
+                            paramLabel = "NAME",
+                            description = "Only these data IDs; * is a wildcard.")
+                    String dataId,
+            @Option(
+                            names = "--group",
+                            defaultValue = "*",
+                            paramLabel = "NAME",
+                            description = "Only these groups; * is a wildcard.")
+                    String group,
+            @Option(
+                            names = "--namespace",
+                            defaultValue = "",
+                            paramLabel = "ID",
+                            description = "The namespace (default: public).")
+                    String namespace)
             throws IOException {
         Map<String, String> search = new HashMap<>(Map.of("dataId", dataId, "group", group));
         search.putAll(Map.of("search", "blur", "tenant", namespace));

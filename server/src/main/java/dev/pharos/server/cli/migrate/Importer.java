@@ -114,8 +114,8 @@ public final class Importer {
             step.run();
         } catch (NodeClient.UnreachableException e) {
             throw e;
-            // A RuntimeException can occur if a response is not JSON.
         } catch (IOException | RuntimeException e) {
+            // A RuntimeException can occur if a response is not JSON.
             report.add(kind, ImportResult.FAILED, name, String.valueOf(e.getMessage()));
         }
     }

@@ -25,16 +25,24 @@ abstract sealed class InstanceCli implements Callable<Integer> {
 
     @Mixin private NodeCommand command = new NodeCommand();
 
-    @Parameters(index = "0", paramLabel = "SERVICE")
+    @Parameters(index = "0", paramLabel = "SERVICE", description = "The name of the service.")
     private String service = "";
 
-    @Parameters(index = "1", paramLabel = "IP:PORT")
+    @Parameters(index = "1", paramLabel = "IP:PORT", description = "The address of the instance.")
     private String address = "";
 
-    @Option(names = "--group", defaultValue = "DEFAULT_GROUP", paramLabel = "NAME")
+    @Option(
+            names = "--group",
+            defaultValue = "DEFAULT_GROUP",
+            paramLabel = "NAME",
+            description = "The group (default: DEFAULT_GROUP).")
     private String group = "";
 
-    @Option(names = "--namespace", defaultValue = "public", paramLabel = "ID")
+    @Option(
+            names = "--namespace",
+            defaultValue = "public",
+            paramLabel = "ID",
+            description = "The namespace (default: public).")
     private String namespace = "";
 
     @Option(

@@ -54,7 +54,11 @@ public final class ServiceCli {
             })
     int list(
             @Mixin NodeCommand command,
-            @Option(names = "--namespace", defaultValue = "public", paramLabel = "ID")
+            @Option(
+                            names = "--namespace",
+                            defaultValue = "public",
+                            paramLabel = "ID",
+                            description = "The namespace (default: public).")
                     String namespace)
             throws IOException {
         List<JsonObject> services = all(command.node(), namespace);
@@ -73,10 +77,19 @@ public final class ServiceCli {
             footer = {"", "Examples:", "  pharos service show orders --group shop"})
     int show(
             @Mixin NodeCommand command,
-            @Parameters(paramLabel = "SERVICE") String service,
-            @Option(names = "--group", defaultValue = "DEFAULT_GROUP", paramLabel = "NAME")
+            @Parameters(paramLabel = "SERVICE", description = "The name of the service.")
+                    String service,
+            @Option(
+                            names = "--group",
+                            defaultValue = "DEFAULT_GROUP",
+                            paramLabel = "NAME",
+                            description = "The group (default: DEFAULT_GROUP).")
                     String group,
-            @Option(names = "--namespace", defaultValue = "public", paramLabel = "ID")
+            @Option(
+                            names = "--namespace",
+                            defaultValue = "public",
+                            paramLabel = "ID",
+                            description = "The namespace (default: public).")
                     String namespace)
             throws IOException {
         NodeClient node = command.node();
@@ -179,13 +192,21 @@ public final class ServiceCli {
 
     /** The options that select the events for {@code history}. */
     static final class EventQuery {
-        @Parameters(paramLabel = "SERVICE")
+        @Parameters(paramLabel = "SERVICE", description = "The name of the service.")
         private String service = "";
 
-        @Option(names = "--group", defaultValue = "DEFAULT_GROUP", paramLabel = "NAME")
+        @Option(
+                names = "--group",
+                defaultValue = "DEFAULT_GROUP",
+                paramLabel = "NAME",
+                description = "The group (default: DEFAULT_GROUP).")
         private String group = "";
 
-        @Option(names = "--namespace", defaultValue = "public", paramLabel = "ID")
+        @Option(
+                names = "--namespace",
+                defaultValue = "public",
+                paramLabel = "ID",
+                description = "The namespace (default: public).")
         private String namespace = "";
 
         @Option(
@@ -220,7 +241,10 @@ public final class ServiceCli {
                 "  pharos service find 10.0.0.7",
                 "  pharos service find 10.0.0.7:8080 --json"
             })
-    int find(@Mixin NodeCommand command, @Parameters(paramLabel = "IP[:PORT]") String address)
+    int find(
+            @Mixin NodeCommand command,
+            @Parameters(paramLabel = "IP[:PORT]", description = "The address to search for.")
+                    String address)
             throws IOException {
         Map<String, String> search =
                 Map.of("address", address, "pageSize", String.valueOf(Integer.MAX_VALUE));

@@ -122,8 +122,8 @@ final class GrpcPortCheck {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
             return true;
-            // IllegalArgumentException means that the peer reported an invalid port.
         } catch (IOException | IllegalArgumentException _) {
+            // IllegalArgumentException means that the peer reported an invalid port.
             return false;
         }
     }

@@ -192,8 +192,8 @@ final class PeerConnector {
     private void onLoop(Runnable task) {
         try {
             loop.execute(task);
-            // The event loop has stopped, so all connections are already closed.
         } catch (RejectedExecutionException _) {
+            // The event loop has stopped, so all connections are already closed.
         }
     }
 

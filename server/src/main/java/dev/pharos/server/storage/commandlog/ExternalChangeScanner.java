@@ -109,8 +109,8 @@ final class ExternalChangeScanner implements AutoCloseable {
             if (lead()) {
                 scan(session.orElseThrow());
             }
-            // The database is unreachable, which the log already reports.
         } catch (SQLException | CompletionException e) {
+            // The database is unreachable, which the log already reports.
             LOG.debug("skipped the scan for external changes: {}", e.toString());
             giveUp();
         } catch (RuntimeException e) { // Bad data in the tables must not stop the node.

@@ -77,8 +77,8 @@ final class GroupWriter {
                 Optional<Long> revision = changes.find(session, one.operation());
                 if (revision.isPresent()) {
                     one.reply().complete(new ConfigOutcome.Done(revision.get()));
-                    // No second retry, because this command may be what breaks the connections.
                 } else if (one.hasFailed()) {
+                    // No second retry, because this command may be what breaks the connections.
                     one.refuse(CONNECTION_LOST);
                 } else {
                     lost.add(one.failed());

@@ -45,8 +45,8 @@ public final class PoolSettings {
             HikariConfig config = new HikariConfig(properties);
             config.setDataSource(new PooledDataSource(address));
             return config;
-            // HikariCP has no specific exception type for an invalid property.
         } catch (RuntimeException e) {
+            // HikariCP has no specific exception type for an invalid property.
             throw new IllegalArgumentException("db.pool.config: " + e.getMessage(), e);
         }
     }

@@ -164,8 +164,8 @@ public record TableRecovery(
                     // Prevents nodes that join later from importing the backup's configurations.
                     session);
             return true;
-            // The database log already reports why the database is unavailable.
         } catch (SQLException _) {
+            // The database log already reports why the database is unavailable.
             return false;
         }
     }

@@ -41,9 +41,6 @@ public final class DatabaseInspector {
     private static final Pattern EXPRESSION =
             Pattern.compile("\\.\\*:|:\\.\\*|/\\.\\*|[|()\\[\\]{}+?^$\\\\]");
 
-    private static final String ZONE_NOTE =
-            "writes the times of %s in the zone %s, which the URL names, just as Nacos does; the"
-                    + " database uses %s";
     private static final int IPV6_LENGTH = 50;
 
     private static final List<String> TABLES =
@@ -215,7 +212,13 @@ public final class DatabaseInspector {
         return columns.urlZone()
                 .zone()
                 .filter(zone -> !zone.getRules().getOffset(now).equals(own))
-                .map(zone -> ZONE_NOTE.formatted(what, zone, ZoneId.ofOffset("UTC", own)));
+                .map(zone -> zoneNote(what, zone, own));
+    }
+
+    private static String zoneNote(String what, ZoneId ofUrl, ZoneOffset ofDatabase) {
+        return ("writes the times of %s in the zone %s, which the URL names, just as Nacos does;"
+                        + " the database uses %s")
+                .formatted(what, ofUrl, ZoneId.ofOffset("UTC", ofDatabase));
     }
 
     /**
