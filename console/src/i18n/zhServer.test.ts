@@ -1,9 +1,11 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { serverInChinese } from './zhServer';
+import { PATTERNS, serverInChinese } from './zhServer';
 
 test.each([
   [
-    'change request 7: it is at revision 3, not 2; look at it again',
+    'change request 7: it is at revision 3, not 2; review the current revision first',
     '变更单 #7：已更新到修订版 3，请重新查看',
   ],
   [
@@ -11,7 +13,7 @@ test.each([
     'prod/G/a.json 不是有效的 JSON：第 2 行第 5 列：odd',
   ],
   [
-    'node 10.0.0.1:8848 has not heard a leader lately, and may lack changes; try again in a moment, or use another node',
+    'node 10.0.0.1:8848 has lost contact with the leader, so its data may be out of date; try again in a moment, or use another node',
     '节点 10.0.0.1:8848 已与领导者失去联系，其数据可能已过期；请稍后重试，或改用其他节点',
   ],
   ['publish request=7 configs=prod/G/a and 4 more', '发布变更单 #7：prod/G/a 以及另外 4 个'],
@@ -20,3 +22,31 @@ test.each([
     '修改 Webhook ops：https://a.test，格式 JSON，事件 CONFIG，命名空间 dev, prod',
   ],
 ])('%s', (english, chinese) => expect(serverInChinese(english)).toBe(chinese));
+
+/** Returns the server's Java code, with the texts that are split over lines joined again. */
+function serverSources(): string {
+  return ['core', 'server']
+    .map((module) => join(import.meta.dirname, '../../..', module, 'src/main/java'))
+    .flatMap((top) =>
+      readdirSync(top, { recursive: true, encoding: 'utf8' })
+        .filter((name) => name.endsWith('.java'))
+        .map((name) => readFileSync(join(top, name), 'utf8')),
+    )
+    .join('\n')
+    .replace(/"\s*\+ "/g, '');
+}
+
+/** Words that a library or the JVM contributes to a message. */
+const FOREIGN = ['Socket fail to connect to'];
+
+/** Beginnings that the server puts in front of a text at run time. */
+const PREFIX = /^(no permission to \w+|no longer|it is|import of) ?/;
+
+test('the server still uses the words that are translated', () => {
+  const sources = serverSources();
+  const missing = PATTERNS.flatMap(({ source }) => source.replace(/\\./g, '#').split(/[^\w' -]/))
+    .map((words) => words.trim().replace(PREFIX, ''))
+    .filter((words) => words.split(' ').length > 2 && !FOREIGN.includes(words))
+    .filter((words) => !sources.includes(words));
+  expect(missing).toEqual([]);
+});

@@ -143,20 +143,20 @@ const SENTENCES: [RegExp, string][] = [
   [/^import of (\S+): (.+)$/, '无法导入 $1：$2'],
   // The reasons that follow the number of a request.
   [
-    /^conflict, so nothing was published; changed since it was saved: (.+)\. Its author has to revise it$/,
+    /^conflict, so nothing was published; these configurations have changed since the request was saved: (.+)\. Its author has to revise it$/,
     '存在冲突，未发布任何配置；以下配置在保存后已被修改：$1。需要作者修订该变更单',
   ],
   [
-    /^conflict, so nothing was published; changed since it was saved: (.+)$/,
+    /^conflict, so nothing was published; these configurations have changed since the request was saved: (.+)$/,
     '存在冲突，未发布任何配置；以下配置在保存后已被修改：$1',
   ],
   [
-    /^conflict, so nothing was rolled back; changed since it was published: (.+)$/,
+    /^conflict, so nothing was rolled back; these configurations have changed since the request was published: (.+)$/,
     '存在冲突，未回滚任何配置；以下配置在发布后已被修改：$1',
   ],
-  [/^it is at revision (\d+).*; look at it again$/, '已更新到修订版 $1，请重新查看'],
+  [/^it is at revision (\d+).*; review the current revision first$/, '已更新到修订版 $1，请重新查看'],
   [
-    /^it is .+ now, but its gray release could not be stopped: (.+)$/,
+    /^it is .+ now, but a gray release that began at the same time could not be stopped: (.+)$/,
     '状态已更新，但未能停止其灰度发布：$1',
   ],
   [/^it is open(, not published)?$/, '当前状态为待评审'],
@@ -166,13 +166,13 @@ const SENTENCES: [RegExp, string][] = [
   [/^it is published$/, '当前状态为已发布'],
   [/^it is rolled back(, not published)?$/, '当前状态为已回滚'],
   [/^it is withdrawn(, not published)?$/, '当前状态为已撤回'],
-  [/^request (\d+) waits to roll it back$/, '已有变更单 #$1 等待回滚它'],
+  [/^request (\d+) already proposes to roll it back$/, '已有变更单 #$1 等待回滚它'],
   [/^.*a second user has to approve it first$/, '须先经另一位用户批准'],
   [
-    /^it needs the approval of a second user, not that of its author (.+)$/,
+    /^it needs the approval of a second user, who must not be its author (.+)$/,
     '须由提交人 $1 以外的用户批准',
   ],
-  [/^it was made without a login.*$/, '它是未登录时提交的，无法被批准；请登录后重新提交'],
+  [/^it was created without a login.*$/, '它是未登录时提交的，无法被批准；请登录后重新提交'],
   [/^only its author can revise it$/, '只有提交人可以修改'],
   [/^it has no gray release$/, '它没有灰度发布'],
   [/^the publication was interrupted, and nothing was published$/, '发布被中断，未发布任何配置'],
@@ -187,13 +187,13 @@ const SENTENCES: [RegExp, string][] = [
   [/^names with LDAP_ are for users of the directory.*$/, 'LDAP_ 开头的名称留给目录用户，首次登录时自动创建'],
   [/^users of the directory get it through their groups$/, '目录用户通过所属的组获得此角色'],
   [/^too many failed logins; try again in (\d+) ms$/, '登录失败次数过多，请在 $1 毫秒后重试'],
-  [/^no outcome within (\d+) ms; it may have happened$/, '$1 毫秒内未得到结果，修改可能已生效'],
+  [/^no outcome within (\d+) ms; the request may still have succeeded$/, '$1 毫秒内未得到结果，修改可能已生效'],
   [
-    /^no outcome within (\d+) ms; it may have happened \(change request (\d+) will show.+$/,
+    /^no outcome within (\d+) ms; the request may still have succeeded \(change request (\d+) will show.+$/,
     '$1 毫秒内未得到结果；变更单 #$2 稍后会显示是否已发布',
   ],
   [
-    /^no outcome within (\d+) ms; it may have happened \((.+)\)$/,
+    /^no outcome within (\d+) ms; the request may still have succeeded \((.+)\)$/,
     '$1 毫秒内未得到结果，修改可能已生效（$2）',
   ],
   [/^.+ is full \(\d+ waiting\); try again in a moment$/, '服务器繁忙，请稍后重试'],
@@ -219,8 +219,8 @@ const SENTENCES: [RegExp, string][] = [
   [/^the server failed; its log says why$/, '服务器出错，原因见其日志'],
   // Files of an import.
   [/^it exists already$/, '已存在'],
-  [/^the import had stopped before it$/, '处理到它之前已终止'],
-  [/^another one has the same name$/, '与另一个配置重名'],
+  [/^the import stopped before it reached this configuration$/, '处理到它之前已终止'],
+  [/^another configuration in this import has the same name$/, '与另一个配置重名'],
   [/^no configuration has this id$/, '没有此 ID 的配置'],
   [/^it is not listed in (.+)$/, '未在 $1 中列出'],
   [
@@ -229,11 +229,11 @@ const SENTENCES: [RegExp, string][] = [
   ],
   [/^its name is not (.+)$/, '文件名不符合 $1 的格式'],
   [/^it is in the zip more than once$/, '在压缩包中重复出现'],
-  [/^it is no text in a known encoding.*$/, '不是已知编码的文本，请另存为 UTF-8'],
+  [/^it is not text in a known encoding.*$/, '不是已知编码的文本，请另存为 UTF-8'],
   [/^it is protected by a password.*$/, '有密码保护，请不加密码重新压缩'],
-  [/^it is packed by method (\d+).*$/, '使用了不支持的压缩方法 $1，请用 Deflate 重新压缩'],
+  [/^it uses the unsupported compression method (\d+).*$/, '使用了不支持的压缩方法 $1，请用 Deflate 重新压缩'],
   [/^it is damaged$/, '文件已损坏'],
-  [/^a system or an editor has added it$/, '由系统或编辑器生成'],
+  [/^it was created by an operating system or an editor$/, '由系统或编辑器生成'],
   [/^it was read as (.+)$/, '已按 $1 编码读取'],
   [/^its byte-order mark was removed$/, '已去除字节顺序标记（BOM）'],
   [/^its gray release (.+) was left out$/, '其灰度版本 $1 未被克隆'],
@@ -242,11 +242,10 @@ const SENTENCES: [RegExp, string][] = [
 /** Parts that the server puts together in many ways: why a node or a database is away. */
 const PHRASES: [RegExp, string][] = [
   [
-    /^node (\S+) has not heard a leader lately, and may lack changes/,
+    /^node (\S+) has lost contact with the leader, so its data may be out of date/,
     '节点 $1 已与领导者失去联系，其数据可能已过期',
   ],
   [/try again in a moment|try again later/, '请稍后重试'],
-  [/, or use another node/, '，或改用其他节点'],
   [/connection (was )?refused/gi, '连接被拒绝'],
   [
     /it closed the connection|connection (was )?(closed|reset|lost)( by peer)?|broken pipe/gi,
@@ -257,32 +256,31 @@ const PHRASES: [RegExp, string][] = [
   [/it does not answer|(connect(ion)? )?timed out(?! after)/gi, '没有响应'],
   [/Socket fail to connect to (\S+)/g, '无法连接 $1'],
   [/^the database has not answered for (\d+) ms/, '数据库已 $1 毫秒没有响应'],
-  [/^the database is not followed: /, '已停止跟随数据库：'],
   [/(\d+) configurations have disappeared from its tables at once/, '其表中一次性消失了 $1 个配置'],
   [
-    /it was made anew or is another one, as its table pharos_state shows/,
+    /its table pharos_state shows that it was recreated or is a different database/,
     '从 pharos_state 表看，它已被重建或换成了另一个库',
   ],
   [
-    /this node serves its copy \((\d+) configurations, revision (\d+)\) and refuses changes of configurations/,
-    '本节点继续提供自己的副本（$1 个配置，修订号 $2），并拒绝修改配置',
-  ],
-  [
-    /if a dump is being loaded, .*(`.+`) writes .*(`.+`) serves what the database has/,
+    /if a dump is being loaded, .*(`.+`) on the node with the highest revision.*(`.+`)/,
     '如果正在导入转储文件，请等待其结束；否则可用 $1 将本节点的副本写回数据库，或用 $2 改以数据库中的内容为准',
   ],
-  [/^the database is being opened/, '正在连接数据库'],
+  [/^the node is still connecting to the database/, '正在连接数据库'],
   [/^the database cannot be read: /, '无法读取数据库：'],
   [/^the database (\S+) takes no writes: /, '数据库 $1 无法写入：'],
   [/^the database (\S+) cannot be reached: /, '无法连接数据库 $1：'],
   [/^the database /, '数据库 '],
   [/it takes more than (\d+) ms to answer/, '响应时间超过 $1 毫秒'],
   [
-    /services go on; try again when the database is back, or at another node/,
+    /service discovery still works; try again when the database is back, or use another node/,
     '服务注册不受影响；请在数据库恢复后重试，或改用其他节点',
   ],
-  [/former versions are only there/, '历史版本仅保存在数据库中'],
+  [/, or use another node/, '，或改用其他节点'],
+  [/former versions are stored only in the database/, '历史版本仅保存在数据库中'],
 ];
+
+/** All patterns, so that a test can check that the server still uses their words. */
+export const PATTERNS = [...SENTENCES, ...PHRASES].map(([pattern]) => pattern);
 
 /** Returns a text of the server in Chinese; what is not known stays in its words. */
 export function serverInChinese(text: string): string {

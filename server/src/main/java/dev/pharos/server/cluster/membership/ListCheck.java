@@ -258,8 +258,12 @@ record ListCheck(
             mistakes.add(count + ", which is not a majority; start the stopped members first");
         }
         if (members % 2 == 0) {
-            String even = "a cluster of %d members survives no more failures than a cluster of %d";
-            mistakes.add(even.formatted(members, members - 1) + "; list an odd number of nodes");
+            mistakes.add(
+                    "a cluster of "
+                            + members
+                            + " members survives no more failures than a cluster of "
+                            + (members - 1)
+                            + "; list an odd number of nodes");
         }
         if (!observation.hasLeader()) {
             mistakes.add("members cannot be added or removed without a leader; run pharos status");

@@ -67,8 +67,8 @@ final class EphemeralJournal implements AutoCloseable {
                     read(in, strings, writes);
                 }
             } catch (EOFException _) {
-            } catch (CodecException e) {
                 // The file has ended, possibly in a write that a kill interrupted.
+            } catch (CodecException e) {
                 throw new IOException(file + " cannot be read: " + e.getMessage(), e);
             }
         }

@@ -147,13 +147,13 @@ final class ClientMemoryShares {
         report(address, most);
         return Optional.of(
                 new Fault.Unavailable(
-                        "%s: this client uses %s, and while memory is scarce, each client may use"
-                                + " at most %s (%s)"
-                                        .formatted(
-                                                gauge.kind().description(),
-                                                MemoryGauge.format(registered),
-                                                MemoryGauge.format(most),
-                                                clientShare.key()),
+                        ("%s: this client uses %s, and while memory is scarce, each client"
+                                        + " may use at most %s (%s)")
+                                .formatted(
+                                        gauge.kind().description(),
+                                        MemoryGauge.format(registered),
+                                        MemoryGauge.format(most),
+                                        clientShare.key()),
                         "deregister unused instances, or give the node a larger heap"));
     }
 

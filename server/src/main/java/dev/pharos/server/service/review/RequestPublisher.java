@@ -84,7 +84,8 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWrite
         if (!outdated.isEmpty()) {
             throw ReviewLog.refusal(
                     request,
-                    "conflict, so nothing was published; changed since it was saved: "
+                    "conflict, so nothing was published; these configurations have changed since"
+                            + " the request was saved: "
                             + ConfigKey.brief(outdated)
                             + (request.reverts() == 0 ? ". Its author has to revise it" : ""));
         }

@@ -326,7 +326,7 @@ public record RequestService(
         for (ChangeRequest other : log.view().requests().values()) {
             if (other.reverts() == id && other.status().isPending()) {
                 throw ReviewLog.refusal(
-                        request, "request " + other.id() + " waits to roll it back");
+                        request, "request " + other.id() + " already proposes to roll it back");
             }
         }
         await(guard.ready());
@@ -337,7 +337,8 @@ public record RequestService(
         if (!outdated.isEmpty()) {
             throw ReviewLog.refusal(
                     request,
-                    "conflict, so nothing was rolled back; changed since it was published: "
+                    "conflict, so nothing was rolled back; these configurations have changed since"
+                            + " the request was published: "
                             + ConfigKey.brief(outdated));
         }
         Proposal proposal = new Proposal("Roll back request " + id, changes);
@@ -366,7 +367,10 @@ public record RequestService(
         }
         if (revision.filter(seen -> seen != request.revision()).isPresent()) {
             throw ReviewLog.refusal(
-                    request, "it is at revision " + request.revision() + "; look at it again");
+                    request,
+                    "it is at revision "
+                            + request.revision()
+                            + "; review the current revision first");
         }
         writer.catchUp();
         publisher.requireCurrent(opened.caller(), request);
